@@ -196,7 +196,7 @@ describe("the count", () => {
       ["an-dak-nong", who.name],
       ["an-kon-tum", who.name],
     ]);
-    expect(result?.tookPart.filter(({ how }) => how).map(({ personId }) => personId)).toEqual([
+    expect(result?.tookPart?.filter(({ how }) => how).map(({ personId }) => personId)).toEqual([
       "an-dak-nong",
       "an-kon-tum",
     ]);
