@@ -98,6 +98,8 @@ class SuyTonStack extends Stack {
     new Alarms(this, "Alarms", {
       email: settings.alarmEmail,
       key: keys.records,
+      website,
+      functions: functions.all,
       machines: machines.all,
       failed: happenings.failed,
       bucketName: buckets.dossiers.bucketName,

@@ -18,11 +18,15 @@ import type { IQueue } from "aws-cdk-lib/aws-sqs";
 import { Construct } from "constructs";
 import type { Machine } from "./machines.ts";
 import { scanned } from "./malware-scan.ts";
+import type { ProductFunction } from "./product-functions.ts";
+import type { Website } from "./website.ts";
 
 /** What is watched, and who hears of it. */
 interface AlarmsProps {
   readonly email: string;
   readonly key: Key;
+  readonly website: Website;
+  readonly functions: ReadonlyMap<string, ProductFunction>;
   readonly machines: ReadonlyMap<string, Machine>;
   readonly failed: IQueue;
   /** Where uploads come in. */
@@ -35,7 +39,7 @@ export class Alarms extends Construct {
 
   constructor(scope: Construct, id: string, props: AlarmsProps) {
     super(scope, id);
-    const { email, key, machines, failed, bucketName } = props;
+    const { email, key, website, functions, machines, failed, bucketName } = props;
 
     this.topic = new Topic(this, "Topic", { masterKey: key, enforceSSL: true });
     this.topic.addSubscription(new EmailSubscription(email));
@@ -48,7 +52,23 @@ export class Alarms extends Construct {
       key.grant(here, "kms:Decrypt", "kms:GenerateDataKey");
     }
 
-    // Those of all functions of the account together: one for each would cost more than all the rest.
+    // Pages turn every error into a response, so Lambda's Errors metric never sees them. The
+    // threshold is a count, not a rate: on a quiet day a single request may be all the evidence.
+    this.#above(
+      0,
+      "ServerErrors",
+      "a page or the API responded with a 5xx status",
+      website.api.metricServerError({ period, statistic: "Sum" }),
+    );
+    this.#above(
+      maxThrottledRequests,
+      "ThrottledRequests",
+      "many requests are rejected with status 429",
+      website.throttledRequests.with({ period }),
+    );
+    for (const [name, productFunction] of functions) this.#missedSchedule(name, productFunction);
+
+    // Account-wide metrics: an alarm per function would cost more than all the others together.
     this.#above(0, "Errors", "a function fails; its log says why", ofAllFunctions("Errors"));
     this.#above(0, "Throttles", "a function is held back", ofAllFunctions("Throttles"));
     for (const [name, { stateMachine }] of machines) {
@@ -83,6 +103,21 @@ export class Alarms extends Construct {
     this.#refusedFiles(bucketName);
   }
 
+  /** Alarms when a scheduled function was not invoked for two of its intervals. */
+  #missedSchedule(name: string, { spec: { on }, lambda }: ProductFunction): void {
+    if (typeof on !== "object" || !("schedule" in on)) return;
+    const interval = Duration.minutes(Number(/\d+/u.exec(on.schedule)?.[0]));
+    new Alarm(this, `${name}NotRun`, {
+      alarmDescription: `Suy Ton: the scheduled function ${name} has stopped running`,
+      metric: lambda.metricInvocations({ period: interval }),
+      threshold: 1,
+      comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD,
+      evaluationPeriods: 2,
+      // Lambda publishes no data point, rather than zero, for a function that is not invoked.
+      treatMissingData: TreatMissingData.BREACHING,
+    }).addAlarmAction(new SnsAction(this.topic));
+  }
+
   #refusedFiles(bucketName: string): void {
     new Rule(this, "RefusedFiles", {
       description: "Suy Ton: a file was not found clean, and was refused",
@@ -110,6 +145,9 @@ export class Alarms extends Construct {
 }
 
 const period = Duration.minutes(5);
+
+/** Per period. A few are normal: one impatient client can reach a rate limit. */
+const maxThrottledRequests = 20;
 
 const ofAllFunctions = (metricName: "Errors" | "Throttles") =>
   new Metric({ namespace: "AWS/Lambda", metricName, period, statistic: "Sum" });

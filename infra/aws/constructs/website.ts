@@ -8,8 +8,10 @@ import {
   LogGroupLogDestination,
 } from "aws-cdk-lib/aws-apigatewayv2";
 import { HttpLambdaIntegration } from "aws-cdk-lib/aws-apigatewayv2-integrations";
-import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
+import type { Metric } from "aws-cdk-lib/aws-cloudwatch";
+import { FilterPattern, LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
+import { metricNamespace } from "../../../schemas/metrics.ts";
 import { routesOf } from "../../routes.ts";
 import { acknowledge } from "../acknowledge.ts";
 import type { ProductFunction } from "./product-functions.ts";
@@ -17,6 +19,8 @@ import type { ProductFunction } from "./product-functions.ts";
 /** The pages: an HTTP API with the routes of the manifest and no other. */
 export class Website extends Construct {
   readonly api: HttpApi;
+  /** Responses with status 429. An HTTP API has no metric for them, so the access log is filtered. */
+  readonly throttledRequests: Metric;
 
   constructor(scope: Construct, id: string) {
     super(scope, id);
@@ -26,14 +30,20 @@ export class Website extends Construct {
       description: "Suy Ton: pages and forms",
       createDefaultStage: false,
     });
+    const accessLog = new LogGroup(this, "AccessLog", { retention: RetentionDays.ONE_YEAR });
+    this.throttledRequests = accessLog
+      .addMetricFilter("Throttled", {
+        filterPattern: FilterPattern.stringValue("$.status", "=", "429"),
+        metricNamespace,
+        metricName: "ThrottledRequests",
+      })
+      .metric({ statistic: "Sum" });
     new HttpStage(this, "Stage", {
       httpApi: this.api,
       autoDeploy: true,
       throttle: { rateLimit: 200, burstLimit: 400 },
       accessLogSettings: {
-        destination: new LogGroupLogDestination(
-          new LogGroup(this, "AccessLog", { retention: RetentionDays.ONE_YEAR }),
-        ),
+        destination: new LogGroupLogDestination(accessLog),
         format: AccessLogFormat.custom(logLine),
       },
     });

@@ -1,0 +1,2 @@
+/** The CloudWatch namespace of the product's own metrics. */
+export const metricNamespace = "SuyTon";

@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
+import { inWords, synthesised } from "./synthesised.ts";
+
+const { resources } = synthesised();
+const ofType = (type: string) => resources.filter((resource) => resource.type === type);
+const alarms = ofType("AWS::CloudWatch::Alarm");
+const alarm = (name: string) => alarms.find(({ id }) => id === `Alarms${name}`)?.properties ?? {};
+const dimensionsOf = (name: string) =>
+  (alarm(name)["Dimensions"] as { Name: string; Value: unknown }[]).map(
+    ({ Name, Value }) => `${Name}=${inWords(Value)}`,
+  );
+
+const schedules = Object.entries<FunctionSpec>(manifest).flatMap(([name, { on }]) =>
+  typeof on === "object" && "schedule" in on ? [{ name, schedule: on.schedule }] : [],
+);
+
+describe("alarms", () => {
+  it("all notify the topic", () => {
+    const targets = new Set(alarms.map(({ properties }) => inWords(properties["AlarmActions"])));
+    expect([...targets]).toEqual(["<AlarmsTopic>"]);
+  });
+
+  it("fire on a single 5xx response, however little traffic there is", () => {
+    expect(alarm("ServerErrors")).toMatchObject({
+      Namespace: "AWS/ApiGateway",
+      MetricName: "5xx",
+      Statistic: "Sum",
+      Period: 300,
+      EvaluationPeriods: 1,
+      ComparisonOperator: "GreaterThanThreshold",
+      Threshold: 0,
+      TreatMissingData: "notBreaching",
+    });
+    expect(dimensionsOf("ServerErrors")).toEqual(["ApiId=<WebsiteApi>"]);
+  });
+
+  it("count throttled requests in the access log that the stage writes", () => {
+    const filter = ofType("AWS::Logs::MetricFilter")[0]?.properties ?? {};
+    const stage = ofType("AWS::ApiGatewayV2::Stage")[0]?.properties ?? {};
+    const log = stage["AccessLogSettings"] as { DestinationArn: unknown; Format: string };
+    expect(inWords(filter["LogGroupName"])).toBe(inWords(log.DestinationArn));
+    expect(JSON.parse(log.Format)).toMatchObject({ status: "$context.status" });
+    const { Namespace, MetricName, Statistic } = alarm("ThrottledRequests");
+    expect(Statistic).toBe("Sum");
+    expect(filter).toMatchObject({
+      FilterPattern: '{ $.status = "429" }',
+      MetricTransformations: [{ MetricNamespace: Namespace, MetricName, MetricValue: "1" }],
+    });
+  });
+
+  it.each(schedules)("fire when $name misses two runs", ({ name, schedule }) => {
+    const notRun = alarm(`${name}NotRun`);
+    expect(notRun).toMatchObject({
+      Namespace: "AWS/Lambda",
+      MetricName: "Invocations",
+      Statistic: "Sum",
+      EvaluationPeriods: 2,
+      ComparisonOperator: "LessThanThreshold",
+      Threshold: 1,
+      TreatMissingData: "breaching",
+    });
+    expect(`rate(${Number(notRun["Period"]) / 60} minutes)`).toBe(schedule);
+    expect(dimensionsOf(`${name}NotRun`)).toEqual([`FunctionName=<Functions${name}Function>`]);
+  });
+});
