@@ -6,6 +6,7 @@ import type { Check } from "../../schemas/verification.ts";
 import { brokenAt } from "../frame/pure/audit-chain.ts";
 import { dayOf, inForce } from "../frame/pure/dates.ts";
 import { type HeldSeat, seatsInLog } from "../registry/seat-log.rules.ts";
+import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
 import { differing } from "./differing.rules.ts";
 
 /** The log of seats as it was read, with the end that it should have. */
@@ -36,10 +37,13 @@ export const checkSeats = (
       ],
     },
     {
-      checked: `Roles that decide: ${held.length} are held today, by those whom the log names, at the addresses that it names.`,
+      checked: `Roles that decide: ${held.length} are held today, by those whom the log names, at the addresses that it names and that were approved.`,
       differences: [
         ...lacking(held, named).map((seat) => `${seat}: held, but not by the log`),
         ...lacking(named, held).map((seat) => `${seat}: in the log, but not held`),
+        ...findUnapprovedAddresses(events, today).map(
+          (seat) => `${called(seat)}: the approved address is ${seat.approvedEmail}`,
+        ),
       ],
     },
   ];

@@ -1,10 +1,8 @@
-import type { Actor } from "../../schemas/event.ts";
 import type { Person } from "../../schemas/registry.ts";
-import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import type { Telling } from "../nominations/tell-today.ts";
 import { inviteAtNewAddress } from "../votes/invite-at-new-address.ts";
-import type { World } from "../world.ts";
+import type { SeatWord, World } from "../world.ts";
 import { passWorkOn } from "./pass-work-on.ts";
 import { recordCorrected } from "./people.mails.ts";
 
@@ -22,7 +20,7 @@ export const writeCorrection =
   ({ registry }: Pick<World, "registry">) =>
   (
     correction: Correction,
-    word: { readonly actor: Actor; readonly proposal?: SeatProposal },
+    word: Pick<SeatWord, "actor" | "precondition" | "proposal">,
   ): Promise<void> => {
     const { was, now, reason } = correction;
     const facts = {

@@ -2,7 +2,7 @@ import type { Actor } from "../../schemas/event.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayBefore, dayOf } from "../frame/pure/dates.ts";
-import type { SeatHolder, World } from "../world.ts";
+import type { Precondition, SeatHolder, World } from "../world.ts";
 import { seatEnded } from "./ending.mails.ts";
 
 type Ending = {
@@ -12,6 +12,7 @@ type Ending = {
   readonly reason: string;
   readonly actor: Actor;
   readonly proposal?: SeatProposal;
+  readonly precondition?: Precondition;
 };
 
 /**
@@ -20,7 +21,7 @@ type Ending = {
  */
 export const endSeat =
   ({ registry, clock, mailer }: Pick<World, "clock" | "mailer" | "registry">) =>
-  async ({ holding, until, reason, actor, proposal }: Ending): Promise<void> => {
+  async ({ holding, until, reason, actor, proposal, precondition }: Ending): Promise<void> => {
     const { person, role } = holding;
     const yesterday = dayBefore(dayOf(clock.now()));
     const last = until < yesterday ? yesterday : until;
@@ -31,6 +32,9 @@ export const endSeat =
       ...{ from: person.id, fromName: person.name, until: last, reason },
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };
-    await registry.endSeat({ ...role, until: last }, { actor, facts, proposal, mails });
+    await registry.endSeat(
+      { ...role, until: last },
+      { actor, facts, proposal, mails, precondition },
+    );
     await mailer.sendWritten(...mails);
   };

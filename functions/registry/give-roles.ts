@@ -3,7 +3,7 @@ import type { Person, RoleName } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import { NotFound } from "../frame/pure/errors.ts";
-import type { World } from "../world.ts";
+import type { Precondition, World } from "../world.ts";
 import { rolesGiven } from "./people.mails.ts";
 
 /** Roles at one organisation that nobody leaves for it: who gets them, and by whose word. */
@@ -15,13 +15,14 @@ type Given = {
   readonly givenBy: readonly string[];
   readonly reason: string;
   readonly proposal?: SeatProposal;
+  readonly precondition?: Precondition;
 };
 
 /** Writes that somebody holds roles from today on, and tells that person of all by one mail. */
 export const giveRoles =
   (world: Pick<World, "clock" | "mailer" | "publicUrl" | "registry">) =>
   async (given: Given): Promise<void> => {
-    const { organisationId, roles, next, actor, givenBy, reason, proposal } = given;
+    const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } = given;
     if (roles.length === 0) return;
     const { registry, clock, mailer, publicUrl } = world;
     const day = dayOf(clock.now());
@@ -37,7 +38,7 @@ export const giveRoles =
     const held = { organisationId, personId: next.id, from: day, givenBy: [...givenBy] };
     await registry.keep(
       { people: [next], roles: roles.map((role) => ({ role, ...held })) },
-      { kind: "appointed", actor, facts, mails, proposal },
+      { kind: "appointed", actor, facts, mails, proposal, precondition },
     );
     await mailer.sendWritten(...mails);
   };

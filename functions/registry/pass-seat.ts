@@ -6,7 +6,7 @@ import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import type { Telling } from "../nominations/tell-today.ts";
 import { passSeatsOn } from "../votes/pass-seats-on.ts";
-import type { SeatHolder, World } from "../world.ts";
+import type { Precondition, SeatHolder, World } from "../world.ts";
 import { endedBefore, heldNext } from "./hand-over/hand-over.rules.ts";
 import { type PassedOn, passWorkOn } from "./pass-work-on.ts";
 import { seatChanged } from "./seat-changes.mails.ts";
@@ -29,6 +29,7 @@ type Passing = {
   /** Whoever had a part in it besides whoever leaves. */
   readonly givenBy: readonly string[];
   readonly proposal?: SeatProposal;
+  readonly precondition?: Precondition;
   /** The same as for what follows. */
   readonly occasion: string;
 };

@@ -13,6 +13,7 @@ import { endingProposed } from "./ending.mails.ts";
 import { mergerProposed } from "./merger.mails.ts";
 import { mergerFacts, type Merger } from "./merger.rules.ts";
 import { seatFacts } from "./pass-seat.ts";
+import { loadProposalState } from "./proposal-state.ts";
 import { seatProposed } from "./seat-changes.mails.ts";
 import { regulationFacts } from "./regulate/regulation.rules.ts";
 import { regulationProposed } from "./regulation.mails.ts";
@@ -68,9 +69,11 @@ export const proposeChange =
     try {
       await world.seatChanges.save(proposal, event, mails);
     } catch (error) {
-      // The same form, sent before.
-      if (!(error instanceof StaleWrite) || !(await world.seatChanges.find(proposal.id)))
-        throw error;
+      const earlier = error instanceof StaleWrite && (await world.seatChanges.find(proposal.id));
+      if (!earlier) throw error;
+      // The same form was sent before. If that proposal is void, this one needs an id of its own.
+      if ((await loadProposalState(world, earlier)) === "changed")
+        return proposeChange(world)({ ...wanted, shown: `${wanted.shown}+` });
     }
     await world.mailer.send(...mails);
     return { outcome: "proposed", proposal };
@@ -95,7 +98,7 @@ const proposalOf = (
   const from = leaving?.id;
   const named = [
     ...[role, organisationId, from, next.email, signsAs, reason, by.person.id, shown],
-    ...(corrects ? [next.name] : []),
+    next.name,
     ...(merges ? [JSON.stringify(merges)] : []),
     ...(regulates ? [JSON.stringify(regulates)] : []),
     ...(ends === undefined ? [] : [ends]),

@@ -1,9 +1,14 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
-import type { Person, PersonRole, RoleName } from "../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../schemas/registry.ts";
 import type { SeatEvent } from "../../schemas/seat-change.ts";
+import { votes } from "./hand-over/hand-over.rules.ts";
 
 /** Whether whoever holds a role decides something alone, so that nobody gets it by one person's word. */
-export const decides = (role: RoleName): boolean => seatRules.deciding.some((one) => one === role);
+export const decides = (role: string): boolean => seatRules.deciding.some((one) => one === role);
+
+/** Whether a seat decides or votes, so that nobody gives or takes it alone once the system is set up. */
+export const isGuarded = ({ role }: { readonly role: string }): boolean =>
+  decides(role) || votes(role);
 
 /** A deciding seat as the log names it: held by whom, reached by which address, for how long. */
 export type HeldSeat = Pick<PersonRole, "organisationId" | "personId" | "from" | "until"> &

@@ -1,6 +1,6 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
 import { maybeOnePerson } from "../frame/pure/same-person.ts";
-import type { Instant, LocalDate } from "../../schemas/primitives.ts";
+import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 
@@ -79,17 +79,15 @@ const isNew = ({ from }: PersonRole, today: LocalDate): boolean =>
 const onceEach = (voices: readonly Holder[]): Holder[] =>
   voices.filter(({ person }, at) => voices.findIndex((one) => one.person.id === person.id) === at);
 
-/** What has become of a proposal. `overtaken`: whoever was to leave the seat has left it by another way. */
-export type ProposalState = "waiting" | "agreed" | "refused" | "lapsed" | "overtaken";
-
-/** What a proposal is worth at a moment, while these people hold its seat. */
-export const proposalState = (
-  { answer, expires, from }: SeatProposal,
-  now: Instant,
-  holders: readonly Holder[],
-): ProposalState => {
-  if (answer) return answer.given;
-  if (expires <= now) return "lapsed";
-  const leaves = from === undefined || holders.some(({ person }) => person.id === from);
-  return leaves ? "waiting" : "overtaken";
-};
+/**
+ * What has become of a proposal. `overtaken`: its purpose was met another way. `changed`: something that it shows
+ * has changed. `lastAdministrator`: approving it would leave a day without an administrator.
+ */
+export type ProposalState =
+  | "waiting"
+  | "agreed"
+  | "refused"
+  | "lapsed"
+  | "overtaken"
+  | "changed"
+  | "lastAdministrator";

@@ -2,9 +2,8 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { Person, RoleName, Seat } from "../../schemas/registry.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import type { SeatHolder, World } from "../world.ts";
-import { votes } from "./hand-over/hand-over.rules.ts";
 import { isSettingUp, mayAgree, type Proposing } from "./second-word.rules.ts";
-import { decides } from "./seat-log.rules.ts";
+import { decides, isGuarded } from "./seat-log.rules.ts";
 
 /** Who may agree today that a seat changes hands which decides or votes. */
 export const secondVoices =
@@ -25,9 +24,6 @@ export const secondVoices =
     };
     return mayAgree(proposing, { holders, ...voices }, today);
   };
-
-/** Whether a seat decides or votes, so that nobody gives or takes it alone once the system is set up. */
-export const isGuarded = ({ role }: Pick<Seat, "role">): boolean => decides(role) || votes(role);
 
 /**
  * Whether a seat is given, passed on or reached at another address only by the word of a second person: it

@@ -40,6 +40,10 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     person: (id) => Promise.resolve(people.find((one) => one.id === id)),
     people: (ids) => Promise.resolve(people.filter(({ id }) => ids.includes(id))),
     personByEmail: (email) => Promise.resolve(people.find((one) => one.email === email)),
+    seatsFrom: (personId, day) =>
+      Promise.resolve(
+        roles.filter((role) => role.personId === personId && (role.until ?? day) >= day),
+      ),
     seatsOf: (personId, day) =>
       Promise.resolve(roles.filter((seat) => seat.personId === personId && inForce(seat, day))),
     holdersOf: ({ role, organisationId }, day) =>

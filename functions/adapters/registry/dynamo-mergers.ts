@@ -18,20 +18,24 @@ export const dynamoMergers = (
 ): Pick<Registry, "merge" | "unmerge"> => {
   const write = (
     kind: "merged" | "unmerged",
-    { actor, facts, proposal, mails = [] }: SeatWord,
+    { actor, facts, proposal, mails = [], precondition }: SeatWord,
     change: () => Promise<KeptRows>,
   ) =>
-    writeLogged(table, async () => {
-      const at = clock.now();
-      return {
-        event: { kind, at, actor, facts },
-        writes: [
-          ...keptWrites(await change()),
-          ...(proposal ? [proposalWrite(proposal)] : []),
-          ...mailWrites(mails, at),
-        ],
-      };
-    });
+    writeLogged(
+      table,
+      async () => {
+        const at = clock.now();
+        return {
+          event: { kind, at, actor, facts },
+          writes: [
+            ...keptWrites(await change()),
+            ...(proposal ? [proposalWrite(proposal)] : []),
+            ...mailWrites(mails, at),
+          ],
+        };
+      },
+      precondition,
+    );
   const beforeOf = ({ predecessors }: Organisation) =>
     table.getMany(Organisation, predecessors.map(keys.organisation));
 

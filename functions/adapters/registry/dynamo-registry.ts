@@ -118,6 +118,10 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     people,
     personByEmail,
     seatsOf,
+    seatsFrom: async (personId, day) =>
+      (await seatsIn(keys.seatsOf(personId))).filter(
+        ({ from, until }) => until === undefined || (until >= day && until >= from),
+      ),
     holdersOf: async ({ role, organisationId }: Seat, day) => {
       // Few lie there, and whoever asks for some of them often asks for others, too.
       const all = await seatsAt(organisationId);
@@ -167,29 +171,33 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     ...askingUnits(table),
     join: (unit, { mails = [], ...rows } = {}) =>
       table.write([...requestWrites(unit), ...keptWrites(rows), ...mailWrites(mails, clock.now())]),
-    keep: (rows, { mails = [], answered, proposal, ...word }) =>
-      writeLogged(table, async () => {
-        const at = clock.now();
-        const { people = [], roles = [] } = rows;
-        const filled = roles
-          .filter(({ role }) => decides(role))
-          .flatMap((role) => {
-            const email = people.find(({ id }) => id === role.personId)?.email;
-            return email === undefined ? [] : [{ ...role, email }];
-          });
-        const moved = await readdressed(table, people);
-        const seats = [...moved, ...filled];
-        const facts = { ...word.facts, ...(seats.length > 0 && { seats: writeSeats(seats) }) };
-        return {
-          event: { ...word, at, facts },
-          writes: [
-            ...requestWrites(answered),
-            ...keptWrites(rows),
-            ...(proposal ? [proposalWrite(proposal)] : []),
-            ...mailWrites(mails, at),
-          ],
-        };
-      }),
+    keep: (rows, { mails = [], answered, proposal, precondition, ...word }) =>
+      writeLogged(
+        table,
+        async () => {
+          const at = clock.now();
+          const { people = [], roles = [] } = rows;
+          const filled = roles
+            .filter(({ role }) => decides(role))
+            .flatMap((role) => {
+              const email = people.find(({ id }) => id === role.personId)?.email;
+              return email === undefined ? [] : [{ ...role, email }];
+            });
+          const moved = await readdressed(table, people);
+          const seats = [...moved, ...filled];
+          const facts = { ...word.facts, ...(seats.length > 0 && { seats: writeSeats(seats) }) };
+          return {
+            event: { ...word, at, facts },
+            writes: [
+              ...requestWrites(answered),
+              ...keptWrites(rows),
+              ...(proposal ? [proposalWrite(proposal)] : []),
+              ...mailWrites(mails, at),
+            ],
+          };
+        },
+        precondition,
+      ),
     follow: async (organisations) => {
       const writes = organisations.flatMap(followWrites);
       for (let at = 0; at < writes.length; at += chunk) {

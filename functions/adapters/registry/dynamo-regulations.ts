@@ -20,23 +20,27 @@ export const dynamoRegulations = (
   };
   return {
     regulations,
-    regulate: (regulation, { actor, facts, proposal, mails = [] }) =>
-      writeLogged(table, async () => {
-        const at = clock.now();
-        const standing = await regulations();
-        const known = standing.find(({ id }) => id === regulation.id);
-        const refused = regulation.withdrawn
-          ? known === undefined || known.from <= dayOf(at)
-          : standsAgainst(regulation, standing) !== undefined;
-        if (refused) throw new IllegalMove("the regulations say otherwise");
-        return {
-          event: { kind: regulation.withdrawn ? "withdrawn" : "regulated", at, actor, facts },
-          writes: [
-            { put: { ...keys.regulation(regulation.id), ...regulation } },
-            ...(proposal ? [proposalWrite(proposal)] : []),
-            ...mailWrites(mails, at),
-          ],
-        };
-      }),
+    regulate: (regulation, { actor, facts, proposal, mails = [], precondition }) =>
+      writeLogged(
+        table,
+        async () => {
+          const at = clock.now();
+          const standing = await regulations();
+          const known = standing.find(({ id }) => id === regulation.id);
+          const refused = regulation.withdrawn
+            ? known === undefined || known.from <= dayOf(at)
+            : standsAgainst(regulation, standing) !== undefined;
+          if (refused) throw new IllegalMove("the regulations say otherwise");
+          return {
+            event: { kind: regulation.withdrawn ? "withdrawn" : "regulated", at, actor, facts },
+            writes: [
+              { put: { ...keys.regulation(regulation.id), ...regulation } },
+              ...(proposal ? [proposalWrite(proposal)] : []),
+              ...mailWrites(mails, at),
+            ],
+          };
+        },
+        precondition,
+      ),
   };
 };

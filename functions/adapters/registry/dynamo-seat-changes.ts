@@ -10,9 +10,9 @@ import type { WorkTable } from "../work-table.ts";
 export const dynamoSeatChanges = (table: WorkTable): SeatChanges => ({
   find: (id) => table.get(SeatProposal, keys.seatProposal(id)),
   waiting: () => table.all(SeatProposal, { index: "byDue", partition: lists.dueOf("SEATS") }),
-  save: (proposal, event, mails = []) => {
+  save: (proposal, event, mails = [], precondition) => {
     const writes = [proposalWrite(proposal), ...mailWrites(mails, event.at)];
-    return writeLogged(table, () => Promise.resolve({ event, writes }));
+    return writeLogged(table, () => Promise.resolve({ event, writes }), precondition);
   },
   log: async (latest) => {
     if (latest === undefined) return seatEvents(table);

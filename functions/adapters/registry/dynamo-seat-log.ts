@@ -3,9 +3,11 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../schemas/registry-file.ts";
 import { Person, PersonRole } from "../../../schemas/registry.ts";
 import { type NewSeatEvent, SeatEvent, SeatLogEnd } from "../../../schemas/seat-change.ts";
+import { lookAnew } from "../../frame/once.ts";
 import { canonical, chained, chainStart } from "../../frame/pure/audit-chain.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { decides, type HeldSeat, seatsInLog, writeSeats } from "../../registry/seat-log.rules.ts";
+import type { Precondition } from "../../world.ts";
 import { moved } from "../dynamo-moved-heads.ts";
 import { digest, keys } from "../keys.ts";
 import { listOfRole, Seats } from "./registry-writes.ts";
@@ -35,10 +37,16 @@ export const writeLogged = async (
     /** A list that counts by this event, and is written afterwards. */
     readonly sheet?: string;
   }>,
+  precondition?: Precondition,
 ): Promise<void> => {
   for (let attempt = 1; ; attempt += 1) {
     const end = await seatLogEnd(table);
     if (end.sheet !== undefined) await writeSheetOn(table, end.sheet);
+    if (precondition) {
+      // Cached rows may be older than the end of the log, on which the write is conditional.
+      lookAnew();
+      await precondition();
+    }
     const { event, writes, sheet } = await change();
     const first = end.version === 0 ? [await beginning(table, event.at)] : [];
     const events = chained(

@@ -180,6 +180,18 @@ export const agreeWords = catalogue({
         then: "Người được thay không còn giữ vai trò này nữa, nên không còn gì để đồng ý.",
       },
     },
+    changed: {
+      title: "Đề nghị không còn hiệu lực: thông tin đã thay đổi",
+      then: "Tên, địa chỉ thư, vai trò hoặc thời hạn nêu trong đề nghị đã thay đổi sau khi gửi, nên đề nghị này không được thực hiện. Nếu vẫn cần, người đề nghị phải gửi đề nghị mới.",
+    },
+    lastAdministrator: {
+      title: "Không thể đồng ý: sẽ không còn quản trị",
+      then: "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước. Chưa có gì thay đổi.",
+    },
+    proposersMailbox: {
+      title: "Địa chỉ này là hộp thư của người đề nghị",
+      then: "Nếu ông/bà đồng ý, người đề nghị sẽ nhận mọi thư và đường dẫn của vai trò này.",
+    },
     answered: (name: string, at: string) => `${name} đã trả lời lúc ${at}.`,
     done: "Ông/bà không cần làm gì thêm.",
   },
@@ -354,6 +366,18 @@ export const agreeWords = catalogue({
         title: "The proposal is void",
         then: "Whoever was to be replaced does not hold the role any more, so there is nothing to agree to.",
       },
+    },
+    changed: {
+      title: "The proposal has lapsed: its details have changed",
+      then: "A name, address, role or date in this proposal changed after it was sent, so it will not be carried out. If it is still needed, the proposer must send a new one.",
+    },
+    lastAdministrator: {
+      title: "This cannot be approved: no administrator would remain",
+      then: "Ending this role would leave a day without an administrator. Another administrator must be appointed first. Nothing has changed.",
+    },
+    proposersMailbox: {
+      title: "This address is the proposer’s own mailbox",
+      then: "If you agree, the proposer receives every email and link of this role.",
     },
     answered: (name: string, at: string) => `${name} answered at ${at}.`,
     done: "There is nothing left for you to do.",

@@ -25,15 +25,12 @@ import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../frame/pur
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
-import type { World } from "../../world.ts";
 import { endingRefused } from "../ending.mails.ts";
 import { mergerRefused } from "../merger.mails.ts";
-import { isToCome } from "../merger.rules.ts";
+import { loadProposalState } from "../proposal-state.ts";
 import { regulationRefused } from "../regulation.mails.ts";
-import { standsAgainst } from "../regulate/regulation.rules.ts";
 import { rehearse } from "../rehearse.ts";
 import { seatRefused } from "../seat-changes.mails.ts";
-import { proposalState } from "../second-word.rules.ts";
 import { secondVoices } from "../second-word.ts";
 import { type Answering, carryOut, followAnswer, recordAnswer } from "./carry-out.ts";
 import { ProposalPage } from "./proposal.page.tsx";
@@ -53,14 +50,17 @@ export const answerProposal =
     const proposal = await world.seatChanges.find(link.subjectId);
     if (!proposal) throw new NotFound("link");
     if (!proposal.answer) readAhead(() => secondVoices(world)(proposal));
-    const [holders, overtaken, from, body] = await Promise.all([
+    const [holders, state, from, body] = await Promise.all([
       registry.holdersOf(proposal.seat, today),
-      !proposal.answer && isOvertaken(world, proposal),
+      loadProposalState(world, proposal),
       proposal.from === undefined ? undefined : registry.person(proposal.from),
       registry.organisation(proposal.seat.organisationId),
     ]);
-    const state = overtaken ? "overtaken" : proposalState(proposal, world.clock.now(), holders);
-    const facts = { organisation: body?.name ?? "", fromName: from ? from.name : proposal.from };
+    const facts = {
+      organisation: body?.name ?? "",
+      fromName: from ? from.name : proposal.from,
+      today,
+    };
     const holding = holders.find(({ person }) => person.id === proposal.from);
     if (state !== "waiting") {
       // Whoever comes back heals what was recorded and not passed on.
@@ -99,14 +99,14 @@ export const answerProposal =
     const answer = { given, by: nameOf(voice.person), at: world.clock.now() } as const;
     try {
       if (given === "agreed") await carryOut(world, { ...proposal, answer }, link, holding);
-      else await recordAnswer(world, "refused", { ...proposal, answer }, link, holding?.person);
+      else await recordAnswer(world, "refused", { ...proposal, answer }, link, from);
     } catch (error) {
       // Somebody else answered at the same moment: the page says what stands.
       if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
       return seeOther(frame.path);
     }
     if (given === "agreed") {
-      await followAnswer(world, { ...proposal, answer }, holding?.person);
+      await followAnswer(world, { ...proposal, answer }, from);
     } else {
       const proposer = await registry.person(proposal.by.personId);
       const told = { proposal, ...facts };
@@ -120,20 +120,6 @@ const refusalOf = ({ merges, regulates, ends }: SeatProposal) => {
   if (merges) return mergerRefused;
   if (regulates) return regulationRefused;
   return ends === undefined ? seatRefused : endingRefused;
-};
-
-/** Whether alliances have merged by another way, or another regulation counts. */
-const isOvertaken = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
-  { merges, regulates }: SeatProposal,
-): Promise<boolean> => {
-  if (regulates) return standsAgainst(regulates, await registry.regulations()) !== undefined;
-  if (merges?.undone) {
-    const heir = await registry.organisation(merges.heir.id);
-    return !heir || !isToCome(heir, dayOf(clock.now()));
-  }
-  const before = await registry.organisations(merges?.heir.predecessors ?? []);
-  return before.some(({ until }) => until !== undefined);
 };
 
 const nameOf = ({ id, name }: Person) => ({ personId: id, name });

@@ -4,12 +4,13 @@ import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { IllegalMove } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
-import type { SeatHolder, World } from "../../world.ts";
+import type { Precondition, SeatHolder, World } from "../../world.ts";
 import { askNewcomer } from "../ask-newcomer.ts";
 import { type Correction, followCorrection, writeCorrection } from "../correct-record.ts";
 import { endSeat } from "../end-seat.ts";
 import { giveRoles } from "../give-roles.ts";
 import { followPassing, passSeat, seatFacts } from "../pass-seat.ts";
+import { loadProposalState } from "../proposal-state.ts";
 import { namedInLog } from "../propose-change.ts";
 import { regulationAgreed } from "../regulation.mails.ts";
 import { regulationFacts } from "../regulate/regulation.rules.ts";
@@ -47,9 +48,14 @@ export const carryOut = async (
   link: Link,
   holding: SeatHolder | undefined,
 ): Promise<void> => {
-  const word = { actor: actorIn(link), proposal };
+  const { answer: _answer, ...unanswered } = proposal;
+  const precondition = async () => {
+    const state = await loadProposalState(world, unanswered);
+    if (state !== "waiting") throw new IllegalMove(`Proposal ${proposal.id} is ${state}`);
+  };
+  const word = { actor: actorIn(link), proposal, precondition };
   if (proposal.removes === "passkeys") {
-    return recordAnswer(world, "passkeys-removed", proposal, link, holding?.person);
+    return recordAnswer(world, "passkeys-removed", proposal, link, holding?.person, precondition);
   }
   if (proposal.corrects) {
     return writeCorrection(world)(correctionIn(proposal, proposal.corrects), word);
@@ -69,7 +75,7 @@ export const carryOut = async (
     if (!holding) throw new IllegalMove("nobody leaves");
     return endSeat(world)({ holding, until: proposal.ends, reason: proposal.reason, ...word });
   }
-  const next = (await world.registry.person(proposal.to.personId)) ?? nextOf(proposal);
+  const next = nextOf(proposal);
   const givenBy = [proposal.by.personId, link.personId].filter((id) => id !== proposal.from);
   const { signsAs, seat, reason } = proposal;
   if (!holding)
@@ -92,16 +98,22 @@ export const recordAnswer = (
   proposal: SeatProposal,
   link: Link,
   from: Person | undefined,
+  precondition?: Precondition,
 ): Promise<void> =>
-  seatChanges.save(proposal, {
-    ...{ kind, at: proposal.answer?.at ?? proposal.at, actor: actorIn(link) },
-    facts: {
-      ...(namedInLog(proposal) ?? seatFacts(proposal.seat, from, nextOf(proposal))),
-      proposal: proposal.id,
-      ...(proposal.corrects && { fromEmail: proposal.corrects.email }),
-      ...(proposal.ends !== undefined && { until: proposal.ends }),
+  seatChanges.save(
+    proposal,
+    {
+      ...{ kind, at: proposal.answer?.at ?? proposal.at, actor: actorIn(link) },
+      facts: {
+        ...(namedInLog(proposal) ?? seatFacts(proposal.seat, from, nextOf(proposal))),
+        proposal: proposal.id,
+        ...(proposal.corrects && { fromEmail: proposal.corrects.email }),
+        ...(proposal.ends !== undefined && { until: proposal.ends }),
+      },
     },
-  });
+    [],
+    precondition,
+  );
 
 /** Tells both people, and asks the next for everything that waits, as long as that one holds the seat. */
 export const followAnswer = async (

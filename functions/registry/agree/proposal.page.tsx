@@ -1,4 +1,5 @@
 import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../frame/parts/button.tsx";
 import { HiddenNonce } from "../../frame/parts/field.tsx";
@@ -11,8 +12,9 @@ import {
   PasskeyRefused,
 } from "../../frame/parts/passkey-fields.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, longDate } from "../../frame/pure/dates.ts";
+import { dateAndTime, dayBefore, dayOf, longDate } from "../../frame/pure/dates.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { mailboxOf } from "../../frame/pure/same-person.ts";
 import { RegulationFacts, RehearsedResults } from "../rehearsal.page.tsx";
 import type { Rehearsal } from "../rehearsal.rules.ts";
 import type { ProposalState } from "../second-word.rules.ts";
@@ -26,6 +28,7 @@ type Props = {
   /** Who holds the seat, or held it, where it changes hands. */
   readonly fromName?: string | undefined;
   readonly state: ProposalState;
+  readonly today: LocalDate;
   /** What a new rule would have changed. */
   readonly rehearsal?: Rehearsal | undefined;
   /** What the reader's passkey has to answer, where there is one; and whether it just did not. */
@@ -44,7 +47,13 @@ export const ProposalPage = (props: Props) => {
     ? words.regulation
     : merges && (merges.undone ? words.unmerger : words.merger);
   if (state !== "waiting") {
-    const { title, then } = state === "agreed" ? asked.agreed : (unseated ?? words).states[state];
+    const outcomes = {
+      ...(unseated ?? words).states,
+      agreed: asked.agreed,
+      changed: words.changed,
+      lastAdministrator: words.lastAdministrator,
+    };
+    const { title, then } = outcomes[state];
     return (
       <Layout frame={frame} title={title}>
         <PageHead
@@ -67,6 +76,11 @@ export const ProposalPage = (props: Props) => {
         lead={asked.asks(proposal.by.name, dateAndTime(proposal.expires, language))}
       />
       <Facts {...props} />
+      {usesProposersMailbox(proposal) && (
+        <Notice kind="warning" title={words.proposersMailbox.title}>
+          <p>{words.proposersMailbox.then}</p>
+        </Notice>
+      )}
       {props.rehearsal && (
         <RehearsedResults
           language={language}
@@ -111,7 +125,19 @@ const changeIn = ({ corrects, merges, regulates, removes, from, ends }: SeatProp
   return corrects ? "record" : (removes ?? (from === undefined ? "added" : "holder"));
 };
 
-const Facts = ({ frame: { language }, proposal, organisation, fromName }: Props) => {
+const usesProposersMailbox = ({ by, to }: SeatProposal): boolean =>
+  to.personId !== by.personId && mailboxOf(to.email) === mailboxOf(by.email);
+
+/** A seat never ends retroactively: the earliest last day is the day before the approval. */
+const effectiveLastDay = (ends: LocalDate, { proposal, state, today }: Props): LocalDate => {
+  if (state !== "waiting" && state !== "agreed") return ends;
+  const earliest = dayBefore(proposal.answer ? dayOf(proposal.answer.at) : today);
+  return ends < earliest ? earliest : ends;
+};
+
+const Facts = (props: Props) => {
+  const { frame, proposal, organisation, fromName } = props;
+  const { language } = frame;
   const words = agreeWords[language];
   const { roleNames, signing } = registryWords[language];
   const { seat, to, reason, by, corrects } = proposal;
@@ -148,7 +174,10 @@ const Facts = ({ frame: { language }, proposal, organisation, fromName }: Props)
         ...(before === undefined ? [] : [{ label: fromLabel, value: before }]),
         proposal.ends === undefined
           ? { label: toLabel, value: `${to.name}, ${to.email}` }
-          : { label: words.ended.until, value: longDate(proposal.ends, language) },
+          : {
+              label: words.ended.until,
+              value: longDate(effectiveLastDay(proposal.ends, props), language),
+            },
         ...(signsAs === undefined ? [] : [{ label: words.signsAs, value: signing[signsAs].label }]),
         ...why,
       ]}

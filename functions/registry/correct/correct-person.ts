@@ -14,7 +14,7 @@ import {
 import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
+import { Forbidden, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import type { Viewer } from "../../frame/pure/frame.ts";
 import { actorIn, deskSeat, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -22,7 +22,8 @@ import type { SeatHolder, World } from "../../world.ts";
 import { followCorrection, writeCorrection } from "../correct-record.ts";
 import { keptOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuarded, needsSecondWord, secondVoices } from "../second-word.ts";
+import { decides, isGuarded } from "../seat-log.rules.ts";
+import { needsSecondWord, secondVoices } from "../second-word.ts";
 import { CorrectPage } from "./correct.page.tsx";
 import { type CorrectError, readCorrection, typedCorrection } from "./correct.rules.ts";
 import { correctWords } from "./correct.words.ts";
@@ -52,7 +53,7 @@ export const correctPerson =
     const id = params["person"] ?? "";
     const [person, seats, { version }] = await Promise.all([
       registry.person(id),
-      registry.seatsOf(id, dayOf(world.clock.now())),
+      registry.seatsFrom(id, dayOf(world.clock.now())),
       world.seatChanges.end(),
     ]);
     if (!person) throw new NotFound("person");
@@ -99,7 +100,10 @@ export const correctPerson =
       ...{ by: viewer.person.name, occasion: world.digester(JSON.stringify(named)).slice(0, 16) },
     };
     // The same form, sent before, only has the rest done.
-    if (!isSame) await writeCorrection(world)(correction, { actor: actorIn(by) });
+    if (!isSame) {
+      const precondition = () => assertUnguarded(world, viewer, person);
+      await writeCorrection(world)(correction, { actor: actorIn(by), precondition });
+    }
     await followCorrection(world)(correction);
     return seeOther(
       deskSeat(viewer)
@@ -123,6 +127,17 @@ const keeperOf = async (
   return by;
 };
 
+/** Stops a correction without approval when the person has gained a guarded seat during the request. */
+const assertUnguarded = async (
+  world: Pick<World, "clock" | "registry">,
+  viewer: Viewer,
+  person: Person,
+): Promise<void> => {
+  const seats = await world.registry.seatsFrom(person.id, dayOf(world.clock.now()));
+  if (await guardedSeat(world, viewer, person, seats))
+    throw new StaleWrite(`The seats of ${person.id} changed during the correction`);
+};
+
 /** The first seat of a person for which somebody else has to agree, and who may. */
 const guardedSeat = async (
   world: Pick<World, "clock" | "registry">,
@@ -130,7 +145,7 @@ const guardedSeat = async (
   corrects: Person,
   seats: readonly PersonRole[],
 ): Promise<{ readonly seat: PersonRole; readonly voices: readonly string[] } | undefined> => {
-  const seat = seats.find(isGuarded);
+  const seat = seats.find(({ role }) => decides(role)) ?? seats.find(isGuarded);
   if (!seat) return undefined;
   const by = { personId, name, email };
   const [needed, voices] = await Promise.all([

@@ -17,7 +17,8 @@ import type { World } from "../../world.ts";
 import { endSeat } from "../end-seat.ts";
 import { keptOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuarded, needsSecondWord, secondVoices } from "../second-word.ts";
+import { isGuarded } from "../seat-log.rules.ts";
+import { needsSecondWord, secondVoices } from "../second-word.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { lackingAfter, readEnd, typedEnd } from "./end-role.rules.ts";
 

@@ -38,7 +38,7 @@ type Holder = { readonly person: Person; readonly role: PersonRole };
 export const signs = (role: RoleName): boolean => role === "chairman";
 
 /** Whether whoever holds a role is a member of bodies that vote. */
-export const votes = (role: RoleName): boolean =>
+export const votes = (role: string): boolean =>
   role === "cluster-voter" || role === "council-member" || role === "council-chair";
 
 /** Reads a posted form against those who hold the role now. */

@@ -10,6 +10,7 @@ import { isListed } from "../../frame/pure/listed.ts";
 import { deskSeat, seatOf } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { SeatHolder, World } from "../../world.ts";
+import { filterOpenProposals } from "../proposal-state.ts";
 import { secondVoices } from "../second-word.ts";
 import { openTasks, seesSetup } from "./open-tasks.rules.ts";
 import {
@@ -108,13 +109,11 @@ const seasonsOf = async (registry: World["registry"]) => {
   return [seasons, await registry.campaignsOf(seasons)] as const;
 };
 
-const waitingProposals = async ({
-  registry,
-  seatChanges,
-  clock,
-}: Pick<World, "clock" | "registry" | "seatChanges">): Promise<RegistryView["proposals"]> => {
-  const now = clock.now();
-  const open = (await seatChanges.waiting()).filter(({ expires }) => now < expires);
+const waitingProposals = async (
+  world: Pick<World, "clock" | "registry" | "seatChanges">,
+): Promise<RegistryView["proposals"]> => {
+  const { registry, seatChanges } = world;
+  const open = await filterOpenProposals(world, await seatChanges.waiting());
   const people = await registry.people(open.flatMap(({ from = [] }) => from));
   return open.map((proposal) => {
     const { from } = proposal;
