@@ -16,7 +16,12 @@ export const aBrowser = async (): Promise<Browser> => {
   mkdirSync(home, { recursive: true });
   return chromium.launch({
     executablePath,
-    args: ["--disable-gpu", "--font-render-hinting=none"],
+    args: [
+      "--disable-gpu",
+      "--font-render-hinting=none",
+      // A full Chromium contacts its vendor's hosts at every start; the tests need only loopback.
+      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+    ],
     env: { HOME: home, LANG: "C.UTF-8", PATH: process.env["PATH"] ?? "", TZ: "UTC" },
   });
 };

@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { assetPaths } from "../../functions/frame/assets/paths.ts";
 import { aVisit } from "./a-visit.ts";
 import { aBrowser } from "./browser.ts";
 import { press } from "./keyboard.ts";
+import { recordRequests, type RecordedRequest } from "./record-requests.ts";
 
 const stage = inject("stage");
 const megabyte = 1024 * 1024;
@@ -54,41 +56,33 @@ const told = async (page: Page) => {
 };
 
 describe("with a script", () => {
-  type Left = { readonly kind: string; readonly method: string; readonly bytes: number };
-  /** A page of the decision, with everything that leaves the browser from then on. */
+  /** Opens the decision's page and records every later request that could carry data. */
   const watchedVisit = async () => {
     const visit = await aVisit(browser, stage.url);
     const { page } = visit;
     await page.goto(stage.decision);
-    const left: Left[] = [];
-    page.on("request", (request) => {
-      const bytes = request.postDataBuffer()?.length ?? 0;
-      left.push({ kind: request.resourceType(), method: request.method(), bytes });
-    });
-    return { page, left, [Symbol.asyncDispose]: () => visit[Symbol.asyncDispose]() };
+    const requests = recordRequests(page, stage.url);
+    return { page, requests, [Symbol.asyncDispose]: () => visit[Symbol.asyncDispose]() };
   };
-  /** A font is fetched when its first letter is drawn, which may be that of a chosen file's name. */
-  const besidesFonts = (left: readonly Left[]) =>
-    left.filter(({ kind, method, bytes }) => kind !== "font" || method !== "GET" || bytes > 0);
-  const nothingSent = (left: readonly Left[]) => {
-    expect(besidesFonts(left).length).toBeGreaterThan(0);
-    expect(left.filter(({ method, bytes }) => method !== "GET" || bytes > 0)).toEqual([]);
+  const nothingSent = (requests: readonly RecordedRequest[]) => {
+    expect(requests.length).toBeGreaterThan(0);
+    expect(requests.filter(({ method, bytes }) => method !== "GET" || bytes > 0)).toEqual([]);
   };
 
   it.each(brought)("tells what $file is without sending it", async ({ bytes, said }) => {
     await using visit = await watchedVisit();
-    const { page, left } = visit;
+    const { page, requests } = visit;
     await choose(page, bytes());
-    expect(besidesFonts(left)).toEqual([]);
+    expect(requests).toEqual([]);
     await press(page, page.locator("form[data-compare] button"));
     await page.waitForURL(/[?]file=[0-9a-f]{64}/);
     expect(await told(page)).toBe(said);
-    nothingSent(left);
+    nothingSent(requests);
   });
 
   it("takes a file that is dropped, however large, and sends nothing of it", async () => {
     await using visit = await watchedVisit();
-    const { page, left } = visit;
+    const { page, requests } = visit;
     const dropped = await page.evaluateHandle(`(() => {
       const transfer = new DataTransfer();
       transfer.items.add(new File([new Uint8Array(${6 * megabyte})], "lớn.pdf"));
@@ -97,7 +91,26 @@ describe("with a script", () => {
     await page.dispatchEvent("form[data-compare]", "drop", { dataTransfer: dropped });
     await page.waitForURL(/[?]file=[0-9a-f]{64}/);
     expect(await told(page)).toBe("Không phải tệp đã ban hành");
-    nothingSent(left);
+    nothingSent(requests);
+  });
+
+  it("would notice data sent to the address of the icon", async () => {
+    await using visit = await watchedVisit();
+    const { page, requests } = visit;
+    const icon = `${stage.url}${assetPaths.icon}`;
+    await page.goto(`${icon}?data=1`);
+    await page.goto(stage.decision);
+    const posted = page.waitForRequest((request) => request.method() === "POST");
+    await page.evaluate(`{
+      const form = document.querySelector("form[data-compare]");
+      form.action = ${JSON.stringify(icon)};
+      form.submit();
+    }`);
+    await posted;
+    expect(requests.filter(({ url }) => url.startsWith(icon))).toMatchObject([
+      { method: "GET", url: `${icon}?data=1` },
+      { method: "POST", url: icon },
+    ]);
   });
 });
 

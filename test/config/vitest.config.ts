@@ -42,7 +42,7 @@ const nearDatabase: Plugin = {
 const hasBrowser = findChromium() !== undefined;
 if (!hasBrowser) {
   process.stderr.write(
-    "No Chromium here: LEFT OUT is what needs a browser. Debian has chromium-headless-shell; CHROMIUM can name another.\n",
+    "No Chromium: the tests that need a browser are LEFT OUT. Install chromium, or set CHROMIUM to its path.\n",
   );
 }
 export default defineConfig({
