@@ -2,7 +2,7 @@ import { tallySession } from "../../functions/votes/count/tally-session.ts";
 import type { World } from "../../functions/world.ts";
 import { newNomination } from "../functions/audit/new-nomination.ts";
 import { aWorld } from "../support/a-world.ts";
-import { embeddedStores } from "../support/embedded-stores.ts";
+import { embeddedStores, stopIdleStores } from "../support/embedded-stores.ts";
 import { realStores } from "../support/stored-world.ts";
 import type { Figure } from "./figure.ts";
 import { median, percentile } from "./percentile.ts";
@@ -23,6 +23,7 @@ export const ballots = async (): Promise<Figure[]> => {
     return await measured(parts);
   } finally {
     await stores.close();
+    await stopIdleStores();
   }
 };
 

@@ -25,11 +25,14 @@ export const pagesAtAnySize = async (): Promise<Figure[]> => {
   // What runs by itself would look at every copy.
   const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
   const meters: Awaited<ReturnType<typeof readMeter>>[] = [];
+  // Closed even when a measurement fails: a listening meter keeps the bench from exiting.
+  await using openMeters = new AsyncDisposableStack();
   await using season = await aSeason({
     functions,
     detour: async (endpoints) => {
       const meter = await readMeter(endpoints.dynamodb);
       meters.push(meter);
+      openMeters.defer(() => meter.close());
       return { ...endpoints, dynamodb: meter.url };
     },
   });
@@ -64,7 +67,6 @@ export const pagesAtAnySize = async (): Promise<Figure[]> => {
       }
     }
   }
-  await meter.close();
   return figures;
 };
 

@@ -60,6 +60,14 @@ export const embeddedStores = async (through: Through = (ask) => ask) => {
   };
 };
 
+/**
+ * Stops the stores that `close` keeps running for reuse. A test runner ends its workers itself; any
+ * other program must call this, or the open servers keep it from exiting.
+ */
+export const stopIdleStores = async (): Promise<void> => {
+  await Promise.all(idle.splice(0).flatMap(({ dynamodb, kms }) => [dynamodb.close(), kms.close()]));
+};
+
 /** Stands between the adapters and their database, to count what is asked or to get in its way. */
 export type Through = (ask: AskDatabase) => AskDatabase;
 
