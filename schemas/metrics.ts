@@ -1,2 +1,5 @@
 /** The CloudWatch namespace of the product's own metrics. */
 export const metricNamespace = "SuyTon";
+
+/** The `service` field of log entries and the only dimension of the functions' metrics. */
+export const serviceName = "suy-ton";

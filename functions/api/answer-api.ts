@@ -1,5 +1,4 @@
-import middy from "@middy/core";
-import type { APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2 } from "aws-lambda";
+import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import {
   archive,
   ballotBoxes,
@@ -14,10 +13,8 @@ import {
   sessions,
   signingKey,
 } from "../adapters/real-world.ts";
-import { answer } from "../frame/answer.ts";
-import { failedForPrograms } from "../frame/foreseen.ts";
-import { logged } from "../frame/logged.ts";
-import { asOneVisit, once } from "../frame/once.ts";
+import { httpHandler } from "../frame/http-handler.ts";
+import { once } from "../frame/once.ts";
 import { problemDetails } from "../frame/problem-details.ts";
 import { NotFound } from "../frame/pure/errors.ts";
 import type { Viewer } from "../frame/pure/frame.ts";
@@ -119,20 +116,6 @@ const operations = once(() => {
   return all;
 });
 
-type Spec = { readonly name: string; readonly run: (call: Call) => Promise<Reply> };
-
-/** A route for programs: it answers JSON, and problem details whatever the request accepts. */
-const jsonRoute = ({ name, run }: Spec) =>
-  middy<APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2>(
-    async (event: APIGatewayProxyEventV2) => {
-      try {
-        return answer(await asOneVisit(() => run(callOf(event))), event);
-      } catch (error) {
-        return answer(failedForPrograms(name, error), event);
-      }
-    },
-  ).use(logged(name));
-
 const callOf = (event: APIGatewayProxyEventV2): Call => {
   const { method } = event.requestContext.http;
   return {
@@ -151,7 +134,8 @@ const segmentsOf = (path: string): string[] => {
   }
 };
 
-export const handler = jsonRoute({
+export const handler = httpHandler({
   name: "answer-api",
-  run: (call) => answerApi(operations())(call),
+  errors: "json",
+  run: (event) => answerApi(operations())(callOf(event)),
 });

@@ -1,42 +1,34 @@
-import middy from "@middy/core";
-import type {
-  APIGatewayProxyEventV2,
-  APIGatewayProxyStructuredResultV2,
-  Context,
-} from "aws-lambda";
-import { answer } from "./answer.ts";
-import { failed } from "./failure.ts";
-import { logged } from "./logged.ts";
-import { forProgram } from "./problem-details.ts";
-import { ProblemPage } from "./problem.page.tsx";
-import { asOneVisit, readAhead } from "./once.ts";
-import { Forbidden, NotFound, Unavailable } from "./pure/errors.ts";
+import { httpHandler, type HttpHandler } from "./http-handler.ts";
+import { rejectCrossSitePost, verifyCsrfToken } from "./middleware/csrf.ts";
+import { linkTokenOf, requireLinkToken } from "./middleware/link-token.ts";
+import { parseRequest, parseUpload } from "./middleware/parse-request.ts";
+import { requestOf, type RouteEvent, type RouteMiddleware } from "./middleware/route-event.ts";
+import { loadSession, requireSignIn, sessionCookieOf } from "./middleware/session.ts";
 import type { Frame, Viewer } from "./pure/frame.ts";
-import { seeOther, show, type Reply } from "./reply.ts";
-import { asked, type Asked } from "./request.ts";
-import { helpLine, setting } from "./setting.ts";
-import { isNonceFor, nonceFor, viewerOf } from "./visitor.ts";
+import type { Reply } from "./reply.ts";
+import type { Asked } from "./request.ts";
+import { helpLine } from "./setting.ts";
+import { nonceFor } from "./visitor.ts";
 
-/** A request together with the frame of the page that will answer it. */
+/** A parsed request with the context needed to render a page for it. */
 export type Visit = Asked & { readonly frame: Frame };
 
-/** A visit by somebody who is signed in. */
+/** A request by a signed-in person. */
 export type SignedInVisit = Visit & { readonly viewer: Viewer };
 
 type Spec =
   | {
       readonly name: string;
       readonly for: "everyone";
-      /** Takes a form with a file; nothing else does. */
+      /** Accepts a multipart form with a file. */
       readonly files?: true;
-      readonly ahead?: never;
       readonly run: Run<Visit>;
     }
   | {
       readonly name: string;
       readonly for: "signed-in";
       readonly files?: true;
-      /** Begins to read what is shown while it is not known yet who asks. */
+      /** Prefetches the page's data while the session is being looked up. */
       readonly ahead?: (request: Asked) => Promise<unknown>;
       readonly run: Run<SignedInVisit>;
     }
@@ -46,95 +38,71 @@ type Spec =
       readonly run: Run<Visit & { readonly token: string }>;
     };
 
-type Run<Of> = (visit: Of) => Promise<Reply>;
+type Run<Request> = (request: Request) => Promise<Reply>;
 
-/** A route: reads the request, knows the visitor, refuses strangers' forms, answers HTTP. */
-export const page = (spec: Spec) =>
-  middy<APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2>(
-    async (event: APIGatewayProxyEventV2, context: Context) => {
-      try {
-        const files = spec.for !== "link" && spec.files === true;
-        const request = asked(event, { files });
-        const reply = await asOneVisit(() => inTime(served(spec, request), context));
-        return answer(request.wantsJson ? forProgram(reply) : reply, event);
-      } catch (error) {
-        return answer(await failed(spec.name, event, error), event);
-      }
-    },
-  ).use(logged(spec.name));
+/**
+ * Makes the Lambda handler of a page. `for` selects the middlewares that guard it; `httpHandler`
+ * adds logging, security headers, error mapping and the timeout.
+ *
+ * @example
+ * export const handler = page({
+ *   name: "show-desk",
+ *   for: "signed-in",
+ *   run: given({ nominations }, showDesk),
+ * });
+ */
+export const page = (spec: Spec): HttpHandler =>
+  httpHandler({
+    name: spec.name,
+    middlewares: middlewaresFor(spec),
+    run: (event) => runPage(spec, event),
+  });
 
-/** Whoever waits for a service that hangs reads why; Lambda itself would say nothing that helps. */
-const inTime = async (reply: Promise<Reply>, context: Context): Promise<Reply> => {
-  const over = Promise.withResolvers<never>();
-  const left = context.getRemainingTimeInMillis() - toSaySo;
-  const alarm = setTimeout(() => {
-    over.reject(new Unavailable("no time is left"));
-  }, left);
-  try {
-    return await Promise.race([reply, over.promise]);
-  } finally {
-    clearTimeout(alarm);
+const middlewaresFor = (spec: Spec): RouteMiddleware[] => {
+  switch (spec.for) {
+    case "everyone":
+      return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
+    case "signed-in":
+      return [
+        parseRequest({ files: spec.files }),
+        rejectCrossSitePost(),
+        loadSession(spec.ahead),
+        requireSignIn(),
+        parseUpload(),
+        verifyCsrfToken(sessionCookieOf),
+      ];
+    case "link":
+      return [
+        parseRequest(),
+        rejectCrossSitePost(),
+        requireLinkToken(),
+        verifyCsrfToken(linkTokenOf),
+      ];
   }
 };
 
-/** Milliseconds that a page of ours needs at the end. */
-const toSaySo = 400;
-
-const served = async (spec: Spec, request: Asked): Promise<Reply> => {
-  if (request.method === "POST" && fromElsewhere(request)) throw new Forbidden("form");
-  if (spec.for === "link") {
-    const token = request.params["link"] ?? "";
-    const frame = frameFor(request, token, undefined);
-    if (!/^[\w-]{43}$/.test(token)) throw new NotFound("link");
-    mustBeOurForm(request, token);
-    return spec.run({ ...request, frame, token });
+const runPage = (spec: Spec, event: RouteEvent): Promise<Reply> => {
+  const request = requestOf(event);
+  const { viewer } = event;
+  const secret = spec.for === "link" ? linkTokenOf(request) : sessionCookieOf(request);
+  const frame = pageContext(request, secret, viewer);
+  switch (spec.for) {
+    case "everyone":
+      return spec.run({ ...request, frame });
+    case "signed-in":
+      if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
+      return spec.run({ ...request, frame, viewer });
+    case "link":
+      return spec.run({ ...request, frame, token: secret });
   }
-  const cookie = request.cookies["session"];
-  const { ahead } = spec;
-  if (ahead && cookie !== undefined) readAhead(() => ahead(request));
-  const viewer = await viewerOf(cookie);
-  const frame = frameFor(request, cookie ?? "", viewer);
-  if (spec.for === "everyone") return spec.run({ ...request, frame });
-  if (!viewer) return askedToSignIn(request);
-  const posted = await withFields(request);
-  mustBeOurForm(posted, cookie ?? "");
-  return spec.run({ ...posted, frame, viewer });
 };
 
-/** A form with a file has its other fields beside the file. */
-const withFields = async (request: Asked): Promise<Asked> => {
-  if (request.method !== "POST" || !request.uploaded) return request;
-  const sent = await request.uploaded();
-  return { ...request, form: sent.fields, uploaded: () => Promise.resolve(sent) };
-};
-
-/** A POST counts only when the form it came from was shown by us to this visitor. */
-const mustBeOurForm = ({ method, form }: Asked, secret: string) => {
-  if (method === "POST" && !isNonceFor(secret, form.get("nonce"))) throw new Forbidden("form");
-};
-
-const fromElsewhere = ({ headers }: Asked): boolean => {
-  const site = headers["sec-fetch-site"];
-  const origin = headers["origin"];
-  if (site === "cross-site") return true;
-  // Browsers send `null` here because our referrer policy hides the origin; the nonce still counts.
-  return (
-    origin !== undefined && origin !== "null" && origin !== new URL(setting("PUBLIC_URL")).origin
-  );
-};
-
-/** A page is opened after signing in; what was typed into a form stays in the browser meanwhile. */
-const askedToSignIn = ({ method, path, language, wantsJson }: Asked): Reply | Promise<Reply> =>
-  method === "GET" && !wantsJson
-    ? seeOther(`/sign-in?to=${encodeURIComponent(path)}`)
-    : show(ProblemPage({ language, problem: "signed-out", helpLine: helpLine() }), 401);
-
-const frameFor = (request: Asked, secret: string, viewer: Viewer | undefined): Frame => ({
+const pageContext = (request: Asked, csrfSecret: string, viewer: Viewer | undefined): Frame => ({
   language: request.language,
   path: request.path,
   posted: request.method === "POST",
   ...(viewer && { viewer }),
-  nonce: nonceFor(secret),
+  nonce: nonceFor(csrfSecret),
   mock: process.env["SEAL_MODE"] !== "configured",
   helpLine: helpLine(),
   demoPeople: process.env["DEMO_PEOPLE"],

@@ -4,10 +4,10 @@ import type { Language } from "../../schemas/primitives.ts";
 import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix } from "./setting.ts";
 
-/** A request as a route reads it. */
+/** A parsed HTTP request. HEAD is treated as GET. */
 export type Asked = {
   readonly method: "GET" | "POST";
-  /** Path and query, as asked. */
+  /** The raw path and query string. */
   readonly path: string;
   readonly params: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
@@ -15,7 +15,7 @@ export type Asked = {
   readonly form: URLSearchParams;
   readonly cookies: Readonly<Record<string, string>>;
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** Whence it was asked: an address, or of the long ones the part that a household or an office shares. */
+  /** The caller's IPv4 address or IPv6 /48 prefix, which a household or an office shares. */
   readonly network: string;
   readonly language: Language;
   readonly wantsJson: boolean;
@@ -23,16 +23,17 @@ export type Asked = {
   readonly uploaded?: () => Promise<Uploaded>;
 };
 
-/** Whether a route takes forms with a file; any other refuses them. */
+/** Whether the route accepts multipart forms. */
 type Accepts = { readonly files: boolean };
 
-/** Reads an HTTP API event; throws `InvalidInput` for a body that is no form, or another method. */
-export const asked = (
+/** Parses an HTTP API event. Throws `InvalidInput` for an unsupported method or a non-form body. */
+export const parseHttpEvent = (
   event: APIGatewayProxyEventV2,
   accepts: Accepts = { files: false },
 ): Asked => {
   const { method } = event.requestContext.http;
-  if (!["GET", "HEAD", "POST"].includes(method)) throw new InvalidInput("method");
+  if (!["GET", "HEAD", "POST"].includes(method))
+    throw new InvalidInput(`The method ${method} is not supported`);
   const cookies = cookiesOf(event);
   const query = new URLSearchParams(event.rawQueryString);
   return {
@@ -53,7 +54,7 @@ export const asked = (
 const networkOf = (address: string): string =>
   address.includes(".") ? address : address.split(":").slice(0, 3).join(":");
 
-/** Cookies of ours alone: without the prefix that they have here, one is somebody else's. */
+/** Our cookies by name. Any without the expected prefix is ignored: another site may have set it. */
 export const cookiesOf = (event: APIGatewayProxyEventV2): Record<string, string> => {
   const prefix = cookiePrefix();
   return Object.fromEntries(
@@ -73,7 +74,7 @@ const paramsOf = (event: APIGatewayProxyEventV2): Record<string, string> =>
     ),
   );
 
-const largestForm = 512 * 1024;
+const maxFormLength = 512 * 1024;
 
 const formOf = (event: APIGatewayProxyEventV2, { files }: Accepts): URLSearchParams => {
   if (event.requestContext.http.method !== "POST") return new URLSearchParams();
@@ -83,7 +84,7 @@ const formOf = (event: APIGatewayProxyEventV2, { files }: Accepts): URLSearchPar
   const body = event.isBase64Encoded
     ? Buffer.from(event.body ?? "", "base64").toString("utf8")
     : (event.body ?? "");
-  if (body.length > largestForm) throw new InvalidInput("too-large");
+  if (body.length > maxFormLength) throw new InvalidInput("too-large");
   return new URLSearchParams(body);
 };
 
@@ -93,17 +94,17 @@ type Uploaded = { readonly fields: URLSearchParams } & (
   | { readonly outcome: "none" | "too-large" }
 );
 
-/** A Lambda takes 6 MB with its body as base64, which leaves a little over 4 for a file. */
+/** In bytes. Lambda's 6 MB event holds the body as base64, which leaves just over 4 MB. */
 export const largestUpload = 4 * 1024 * 1024;
 
-/** Reads the one file of a multipart form, its field `file`; throws `InvalidInput` for a body that is none. */
+/** Reads the `file` field of a multipart form. Throws `InvalidInput` for any other body. */
 export const uploadedFile = async (
   event: Pick<APIGatewayProxyEventV2, "headers" | "body" | "isBase64Encoded">,
 ): Promise<Uploaded> => {
   const type = event.headers["content-type"] ?? "";
   if (!type.startsWith("multipart/form-data")) throw new InvalidInput("content-type");
   const body = Buffer.from(event.body ?? "", event.isBase64Encoded ? "base64" : "latin1");
-  const form = await formIn(body, type);
+  const form = await parseMultipart(body, type);
   const fields = new URLSearchParams();
   form.forEach((value, name) => {
     if (typeof value === "string") fields.append(name, value);
@@ -114,9 +115,9 @@ export const uploadedFile = async (
   return { outcome: "read", fields, bytes: new Uint8Array(await file.arrayBuffer()) };
 };
 
-const formIn = async (body: Buffer<ArrayBuffer>, type: string): Promise<FormData> => {
+const parseMultipart = async (body: Buffer<ArrayBuffer>, type: string): Promise<FormData> => {
   try {
-    // Its types warn of large bodies; this one is bounded above, and a library more is not worth it.
+    // Deprecated on servers because it buffers the whole body, which Lambda has already done.
     // oxlint-disable-next-line typescript/no-deprecated
     return await new Response(body, { headers: { "content-type": type } }).formData();
   } catch (cause) {

@@ -1,6 +1,8 @@
 import middy from "@middy/core";
+import type { Context } from "aws-lambda";
 import * as z from "zod";
-import { logged } from "./logged.ts";
+import { withLogContext } from "./logger.ts";
+import { logInvocation } from "./middleware/log-invocation.ts";
 import { asOneVisit } from "./once.ts";
 import { InvalidInput } from "./pure/errors.ts";
 
@@ -11,15 +13,39 @@ type Step<In extends z.ZodType, Out extends z.ZodType> = {
   readonly run: (input: z.output<In>) => Promise<z.input<Out>>;
 };
 
-/** A workflow task: parsed on the way in and on the way out, logged at both ends. */
-export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: Step<In, Out>) =>
-  middy<unknown, z.output<Out>>(
+/**
+ * Makes the Lambda handler of a workflow task, a schedule or an event. Input and output are
+ * validated. Errors are logged and rethrown, because the state machines match on their names.
+ */
+export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: Step<In, Out>) => {
+  const chain = middy<unknown, z.output<Out>>(
     async (event: unknown) => {
       const parsed = spec.input.safeParse(event);
       if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
       return spec.output.parseAsync(await asOneVisit(() => spec.run(parsed.data)));
     },
-    // Middy would throw an error of its own just before Lambda does, and the machines retry
-    // Lambda's only: an execution would end for good because one call was slow.
+    // The state machines retry Lambda's timeout error but not middy's, which would come first and
+    // fail the whole execution over one slow call.
     { timeoutEarlyInMillis: 0 },
-  ).use(logged(spec.name));
+  ).use(logInvocation());
+
+  return (event: unknown, context: Context): Promise<z.output<Out>> =>
+    withLogContext(
+      {
+        handler: spec.name,
+        requestId: context.awsRequestId,
+        recordId: recordIdIn(event),
+      },
+      async () => chain(event, context),
+    );
+};
+
+/** Not `mailId`: it ends in the recipient's id, which in an imported registry may be a name. */
+const recordIdFields = ["nominationId", "decisionId", "sessionId"];
+
+const recordIdIn = (event: unknown): string | undefined => {
+  if (typeof event !== "object" || event === null) return undefined;
+  return recordIdFields
+    .map((field): unknown => Reflect.get(event, field))
+    .find((value) => typeof value === "string");
+};

@@ -4,17 +4,18 @@ import { dayOf } from "./pure/dates.ts";
 import type { Viewer } from "./pure/frame.ts";
 
 /**
- * Who is behind a session cookie, with the seats of today. Looked up on every request, so a seat
- * that has passed to someone else gives nothing from that moment on.
+ * The signed-in person and their current seats. Looked up on every request, so a seat that was
+ * handed over stops granting access at once.
  */
 export const viewerOf = async (cookie: string | undefined): Promise<Viewer | undefined> => {
   if (cookie === undefined) return undefined;
-  const finding = webSessions().find(cookie);
-  // A cookie of before 2027 does not name its owner.
-  const personId = /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await finding)?.personId;
+  const sessionLookup = webSessions().find(cookie);
+  // Older cookies do not contain the person id, so the session has to be read first.
+  const personId =
+    /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
   if (personId === undefined) return undefined;
   const [session, person, seats] = await Promise.all([
-    finding,
+    sessionLookup,
     registry().person(personId),
     registry().seatsOf(personId, dayOf(clock().now())),
   ]);
@@ -25,18 +26,17 @@ export const viewerOf = async (cookie: string | undefined): Promise<Viewer | und
 };
 
 /**
- * The word that a form must bring back. It is derived from something that only the visitor's own
- * browser or mail holds, so another site cannot know it and nothing has to be stored. It is another one on
- * each page: how well a page compresses tells nothing of it.
+ * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token.
+ * Nothing is stored. Each token is salted, so a compressed page's size does not leak it (BREACH).
  */
-export const nonceFor = (secret: string): string => madeWith(randomBytes(9), secret);
+export const nonceFor = (secret: string): string => deriveToken(randomBytes(9), secret);
 
-/** Whether a form brought back a word that was made for this secret. */
-export const isNonceFor = (secret: string, word: string | null): boolean =>
-  word !== null && word === madeWith(Buffer.from(word.slice(0, 12), "base64url"), secret);
+/** Whether a CSRF token was derived from this secret. */
+export const isNonceFor = (secret: string, token: string | null): boolean =>
+  token !== null && token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret);
 
-const madeWith = (salt: Uint8Array, secret: string): string => {
-  const said = Buffer.from(salt).toString("base64url");
-  const proof = createHash("sha256").update(`form ${said} ${secret}`).digest("base64url");
-  return said + proof.slice(0, 22);
+const deriveToken = (salt: Uint8Array, secret: string): string => {
+  const encodedSalt = Buffer.from(salt).toString("base64url");
+  const proof = createHash("sha256").update(`form ${encodedSalt} ${secret}`).digest("base64url");
+  return encodedSalt + proof.slice(0, 22);
 };

@@ -1,3 +1,5 @@
+import { Writable } from "node:stream";
+
 type Output = { readonly write: (text: string) => boolean };
 
 /** What a function's `process` differs in from the host's. */
@@ -20,8 +22,8 @@ export const ownProcess = ({ name, env, stdout, stderr }: OwnProcess): object =>
     env: { ...env },
     argv: ["node", name],
     execArgv: [],
-    stdout: { write: stdout.write, isTTY: false },
-    stderr: { write: stderr.write, isTTY: false },
+    stdout: streamTo(stdout),
+    stderr: streamTo(stderr),
     exit: refuse("exit"),
     abort: refuse("abort"),
     kill: refuse("kill"),
@@ -42,6 +44,16 @@ export const ownProcess = ({ name, env, stdout, stderr }: OwnProcess): object =>
   });
   return view;
 };
+
+/** A real stream, because Powertools builds its own `Console` on `process.stdout`. */
+const streamTo = (output: Output): Writable =>
+  new Writable({
+    decodeStrings: false,
+    write: (chunk: string | Buffer, _encoding, done) => {
+      output.write(chunk.toString());
+      done();
+    },
+  });
 
 /** Keeps what hangs on a function, such as `hrtime.bigint`. */
 const bound = (value: object, target: object) =>

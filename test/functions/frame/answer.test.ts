@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { answer } from "../../../functions/frame/answer.ts";
+import { toHttpResponse } from "../../../functions/frame/http-response.ts";
 import { attachment, show } from "../../../functions/frame/reply.ts";
 import { isNonceFor, nonceFor } from "../../../functions/frame/visitor.ts";
 
@@ -10,12 +10,12 @@ const words = "Liên minh Hợp tác xã tỉnh Kon Tum ".repeat(100);
 describe("an answer", () => {
   it("travels compressed when it is a text, for who can read that", async () => {
     const page = await show(words);
-    const { body = "", headers, isBase64Encoded } = answer(page, browser);
+    const { body = "", headers, isBase64Encoded } = toHttpResponse(page, browser);
     expect(headers).toMatchObject({ "content-encoding": "gzip", vary: "accept-encoding" });
     expect(isBase64Encoded).toBe(true);
     expect(gunzipSync(Buffer.from(body, "base64")).toString()).toBe(`<!doctype html>${words}`);
 
-    const plain = answer(page, { headers: {} });
+    const plain = toHttpResponse(page, { headers: {} });
     expect(plain).toMatchObject({ body: `<!doctype html>${words}`, isBase64Encoded: false });
     expect(plain.headers).not.toHaveProperty("content-encoding");
     expect(plain.headers).toMatchObject({ vary: "accept-encoding" });
@@ -23,7 +23,7 @@ describe("an answer", () => {
 
   it("leaves files as they are", () => {
     const file = Buffer.from(words);
-    const { body, headers } = answer(attachment(file, "application/pdf", "a.pdf"), browser);
+    const { body, headers } = toHttpResponse(attachment(file, "application/pdf", "a.pdf"), browser);
     expect(headers).not.toHaveProperty("content-encoding");
     expect(body).toBe(file.toString("base64"));
   });

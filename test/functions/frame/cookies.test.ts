@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { answer } from "../../../functions/frame/answer.ts";
-import { asked } from "../../../functions/frame/request.ts";
+import { toHttpResponse } from "../../../functions/frame/http-response.ts";
+import { parseHttpEvent } from "../../../functions/frame/request.ts";
 import { anHttpEvent } from "./an-http-event.ts";
 
 const home = { http: "http://localhost:3000", https: "https://khen-thuong.example" };
@@ -11,10 +11,10 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-const read = (...cookies: string[]) => asked(anHttpEvent("GET", "/", { cookies })).cookies;
+const read = (...cookies: string[]) => parseHttpEvent(anHttpEvent("GET", "/", { cookies })).cookies;
 const session = { name: "session", value: "v", maxAge: 60 } as const;
 const written = () =>
-  answer({ status: 200, body: "", cookies: [session] }, { headers: {} }).cookies;
+  toHttpResponse({ status: 200, body: "", cookies: [session] }, { headers: {} }).cookies;
 
 describe("a cookie where pages are HTTPS", () => {
   it("is ours to set alone: with the prefix, and sent over HTTPS only", () => {

@@ -6,7 +6,8 @@ import { aContext, anHttpEvent } from "./an-http-event.ts";
 
 beforeAll(() => {
   vi.stubEnv("PUBLIC_URL", "http://localhost:3000");
-  vi.spyOn(console, "log").mockReturnValue(undefined);
+  vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  vi.spyOn(process.stderr, "write").mockReturnValue(true);
 });
 afterAll(() => {
   vi.unstubAllEnvs();

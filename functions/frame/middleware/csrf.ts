@@ -1,0 +1,33 @@
+import { Forbidden } from "../pure/errors.ts";
+import type { Asked } from "../request.ts";
+import { setting } from "../setting.ts";
+import { isNonceFor } from "../visitor.ts";
+import { requestOf, type RouteMiddleware } from "./route-event.ts";
+
+/** Rejects a POST that the browser marks as coming from another site. */
+export const rejectCrossSitePost = (): RouteMiddleware => ({
+  before: ({ event }) => {
+    const request = requestOf(event);
+    if (request.method === "POST" && isCrossSite(request)) {
+      throw new Forbidden("The form was posted from another site");
+    }
+  },
+});
+
+/** Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. */
+export const verifyCsrfToken = (secretOf: (request: Asked) => string): RouteMiddleware => ({
+  before: ({ event }) => {
+    const request = requestOf(event);
+    if (request.method === "POST" && !isNonceFor(secretOf(request), request.form.get("nonce"))) {
+      throw new Forbidden("The CSRF token is missing or invalid");
+    }
+  },
+});
+
+const isCrossSite = ({ headers }: Asked): boolean => {
+  if (headers["sec-fetch-site"] === "cross-site") return true;
+  const origin = headers["origin"];
+  // Our referrer policy makes browsers send `Origin: null` for our own forms.
+  if (origin === undefined || origin === "null") return false;
+  return origin !== new URL(setting("PUBLIC_URL")).origin;
+};

@@ -1,0 +1,15 @@
+import { NotFound } from "../pure/errors.ts";
+import type { Asked } from "../request.ts";
+import { requestOf, type RouteMiddleware } from "./route-event.ts";
+
+/** The token in the path of an emailed link; empty without one. */
+export const linkTokenOf = ({ params }: Asked): string => params["link"] ?? "";
+
+/** Responds 404 to a malformed token. The handler checks that the link exists and is still valid. */
+export const requireLinkToken = (): RouteMiddleware => ({
+  before: ({ event }) => {
+    if (!/^[\w-]{43}$/.test(linkTokenOf(requestOf(event)))) {
+      throw new NotFound("The link token is malformed");
+    }
+  },
+});

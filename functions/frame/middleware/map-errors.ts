@@ -1,0 +1,52 @@
+import type middy from "@middy/core";
+import type { APIGatewayProxyEventV2 } from "aws-lambda";
+import { prefersJson } from "../../../schemas/prefers-json.ts";
+import { toHttpResponse, type HttpResponse } from "../http-response.ts";
+import { problemDetails } from "../problem-details.ts";
+import { ProblemPage, type Problem } from "../problem.page.tsx";
+import { show, type Reply } from "../reply.ts";
+import { helpLine } from "../setting.ts";
+
+/** `negotiated` is an error page, or problem details for a client that prefers JSON. */
+export type ErrorFormat = "negotiated" | "json";
+
+type Mapping = {
+  readonly status: number;
+  readonly problem: Problem;
+};
+
+const mappingByErrorName: Readonly<Record<string, Mapping>> = {
+  InvalidInput: { status: 400, problem: "invalid-input" },
+  Forbidden: { status: 403, problem: "forbidden" },
+  NotFound: { status: 404, problem: "not-found" },
+  StaleWrite: { status: 409, problem: "stale" },
+  IllegalMove: { status: 409, problem: "stale" },
+  Altered: { status: 410, problem: "altered" },
+  Unavailable: { status: 503, problem: "unavailable" },
+};
+
+const unexpected: Mapping = { status: 500, problem: "unexpected" };
+
+/** Turns anything thrown into a response. The error's name decides the status. */
+export const mapErrors = (
+  format: ErrorFormat,
+): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> => ({
+  onError: async (request) => {
+    const { event, error } = request;
+    const mapping = (error instanceof Error ? mappingByErrorName[error.name] : null) ?? unexpected;
+    const reply =
+      format === "json" || prefersJson(event.headers["accept"])
+        ? problemDetails(mapping.status, mapping.problem)
+        : await errorPage(event, mapping);
+    request.response = toHttpResponse(reply, event);
+  },
+});
+
+/** Reads the raw event, because parsing the request may be what failed. */
+const errorPage = (
+  { cookies = [] }: APIGatewayProxyEventV2,
+  { status, problem }: Mapping,
+): Promise<Reply> => {
+  const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
+  return show(ProblemPage({ language, problem, helpLine: helpLine() }), status);
+};

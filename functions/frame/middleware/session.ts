@@ -1,0 +1,39 @@
+import { readAhead } from "../once.ts";
+import { ProblemPage } from "../problem.page.tsx";
+import { seeOther, show } from "../reply.ts";
+import type { Asked } from "../request.ts";
+import { helpLine } from "../setting.ts";
+import { viewerOf } from "../visitor.ts";
+import { requestOf, type RouteMiddleware } from "./route-event.ts";
+
+/** The session cookie's value; empty without one. */
+export const sessionCookieOf = ({ cookies }: Asked): string => cookies["session"] ?? "";
+
+/**
+ * Looks up the signed-in person and their seats. `prefetch` fills the request cache during the
+ * lookup, and only for a caller who sent a session cookie.
+ */
+export const loadSession = (prefetch?: (request: Asked) => Promise<unknown>): RouteMiddleware => ({
+  before: async (request) => {
+    const parsed = requestOf(request.event);
+    const cookie = parsed.cookies["session"];
+    if (prefetch && cookie !== undefined) readAhead(() => prefetch(parsed));
+    request.event = {
+      ...request.event,
+      viewer: await viewerOf(cookie),
+    };
+  },
+});
+
+/**
+ * Redirects a signed-out GET to the sign-in page. A POST gets 401 instead, so that the browser
+ * keeps the form input, and so does a client that prefers JSON.
+ */
+export const requireSignIn = (): RouteMiddleware => ({
+  before: async ({ event }) => {
+    if (event.viewer) return undefined;
+    const { method, path, language, wantsJson } = requestOf(event);
+    if (method === "GET" && !wantsJson) return seeOther(`/sign-in?to=${encodeURIComponent(path)}`);
+    return show(ProblemPage({ language, problem: "signed-out", helpLine: helpLine() }), 401);
+  },
+});
