@@ -26,6 +26,7 @@ export const EventKind = z.enum([
   "file-accepted",
   "file-refused",
   "file-removed",
+  "file-moved",
   "submitted",
   "stage-opened",
   "stage-approved",

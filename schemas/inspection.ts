@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { FileType } from "./dossier.ts";
+import { FileType, Thumbnail } from "./dossier.ts";
 import { Digest } from "./primitives.ts";
 
 /** The media type under which each kind is stored and shown. */
@@ -51,6 +51,8 @@ export const Inspection = z.discriminatedUnion("outcome", [
     size: z.int().positive(),
     /** Known for PDF only: a Word file has pages only once it is laid out. */
     pages: z.int().positive().nullable(),
+    /** For photos from which one can be made cheaply. */
+    thumbnail: Thumbnail.optional(),
   }),
   z.object({
     outcome: z.literal("refused"),

@@ -2,9 +2,9 @@ import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3
 import { createPresignedPost } from "@aws-sdk/s3-presigned-post";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { createHash } from "node:crypto";
-import { isSlot } from "../../schemas/catalogue/slots.ts";
 import { largestFile } from "../../schemas/dossier.ts";
 import { Id, Slug } from "../../schemas/primitives.ts";
+import { parseUploadKey, uploadKey } from "../../schemas/upload-key.ts";
 import type { DossierFiles, Random, UploadForm } from "../world.ts";
 import { Altered } from "../frame/pure/errors.ts";
 import { fittingFileName } from "../frame/pure/file-name.ts";
@@ -16,8 +16,7 @@ const viewSeconds = 300;
 /** Uploads go straight to `incoming/`; the checked bytes are kept under `dossiers/`, pinned. */
 export const s3DossierFiles = (Bucket: string, random: Random): DossierFiles => {
   const client = new S3Client({});
-  const formFor = async (place: string, returnTo: string): Promise<UploadForm> => {
-    const Key = `incoming/${place}/${random.id("f")}`;
+  const formFor = async (Key: string, returnTo: string): Promise<UploadForm> => {
     const { url, fields } = await calling(
       createPresignedPost(client, {
         Bucket,
@@ -47,8 +46,14 @@ export const s3DossierFiles = (Bucket: string, random: Random): DossierFiles => 
   };
 
   return {
-    uploadForm: (nominationId, slot, returnTo) => formFor(`${nominationId}/${slot}`, returnTo),
-    opinionForm: (sessionId, personId, returnTo) => formFor(`${sessionId}/${personId}`, returnTo),
+    uploadForm: async (nominationId, slot, returnTo, replaces) => {
+      const key = uploadKey({ nominationId, slot, formId: random.id("f"), replaces });
+      // This ending makes the SDK sign the key as a prefix, so that an index can be appended.
+      const form = await formFor(`${key}\${filename}`, returnTo);
+      return { ...form, fields: { ...form.fields, key } };
+    },
+    opinionForm: (sessionId, personId, returnTo) =>
+      formFor(`incoming/${sessionId}/${personId}/${random.id("f")}`, returnTo),
 
     opinionPlaceOf: (key) => {
       const [place, session, person, file, ...rest] = key.split("/");
@@ -59,14 +64,7 @@ export const s3DossierFiles = (Bucket: string, random: Random): DossierFiles => 
       return { sessionId: sessionId.data, personId: personId.data };
     },
 
-    placeOf: (key) => {
-      const [place, nomination, slot, file, ...rest] = key.split("/");
-      const nominationId = Id.safeParse(nomination);
-      const fileId = Id.safeParse(file);
-      if (place !== "incoming" || rest.length > 0 || slot === undefined || !isSlot(slot)) return;
-      if (!nominationId.success || !fileId.success) return;
-      return { nominationId: nominationId.data, slot, fileId: fileId.data };
-    },
+    placeOf: parseUploadKey,
 
     receive: async (Key, VersionId) => {
       const asked = new GetObjectCommand({ Bucket, Key, VersionId });

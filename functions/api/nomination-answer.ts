@@ -121,6 +121,7 @@ export const NominationAnswer = z.object({
   returnReasons: z.array(ReturnReason),
   /** What still stops the submission; for those who may send it in, while they may. */
   missing: z.object({ fields: z.array(z.string()), papers: z.array(SlotSchema) }).optional(),
+  /** In reading order: by slot, and within a slot page by page. */
   files: z.array(
     z.object({
       id: Id,

@@ -156,6 +156,6 @@ const idle = (
  */
 const ofReviewers: readonly EventKind[] = ["question-asked", "office-asked"];
 const ofUnits: readonly EventKind[] = [
-  ...(["described", "file-accepted", "file-removed", "scored"] as const),
+  ...(["described", "file-accepted", "file-removed", "file-moved", "scored"] as const),
   ...(["question-answered", "report-asked", "report-confirmed"] as const),
 ];

@@ -6,6 +6,7 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Scale } from "../../schemas/scale.ts";
 import { type DetailField, detailsOf } from "./editing.rules.ts";
+import { currentFiles } from "./file-order.rules.ts";
 
 /** A file that was not taken. */
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
@@ -17,6 +18,7 @@ export type EntryState = "done" | "missing" | "asked" | "refused" | "fix" | "opt
 export type SlotEntry = {
   readonly slot: Slot;
   readonly required: boolean;
+  /** Its files are separate documents, not the pages of one. */
   readonly several: boolean;
   readonly state: EntryState;
   readonly files: readonly AcceptedFile[];
@@ -141,7 +143,7 @@ const slotEntry = (
   required: boolean,
 ): SlotEntry => {
   const here = all.filter((file) => file.slot === slot && !file.removed);
-  const files = here.filter((file) => file.state === "accepted");
+  const files = currentFiles(here);
   const refused = here.filter((file) => file.state === "refused");
   const answered =
     nomination.state !== "returned" || files.some((file) => file.receivedAt > nomination.since);

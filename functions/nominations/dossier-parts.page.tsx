@@ -46,6 +46,17 @@ export const DoubtNotice = ({
     </Notice>
   );
 
+/** The name of a file's slot, with "2/3" where the slot holds several files. */
+const slotLabel = (
+  file: AcceptedFile,
+  files: readonly AcceptedFile[],
+  language: Language,
+): string => {
+  const siblings = files.filter(({ slot }) => slot === file.slot);
+  const name = slots[file.slot][language];
+  return siblings.length > 1 ? `${name} (${siblings.indexOf(file) + 1}/${siblings.length})` : name;
+};
+
 /** The papers of a dossier, to be opened below the address `at`. */
 export const DossierFiles = ({
   language,
@@ -62,7 +73,8 @@ export const DossierFiles = ({
         language={language}
         name={file.name}
         href={`${at}/${file.id}`}
-        slot={slots[file.slot][language]}
+        slot={slotLabel(file, files, language)}
+        thumbnail={file.thumbnail}
         bytes={file.size}
         pages={file.pages ?? undefined}
       />

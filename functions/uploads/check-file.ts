@@ -44,10 +44,10 @@ export const checkFile =
 
     const uploaded = unclean ?? (await files.receive(event.key, event.versionId));
     if (uploaded === undefined) return { outcome: "ignored" };
-    const { nominationId, slot } = place;
+    const { nominationId, slot, formId, index, replaces } = place;
     const judged = await judgeUpload(world)(nominationId, id, uploaded);
-    const received = { receivedAt: clock.now(), removed: false };
-    return papers.put({ id, nominationId, slot, ...received, ...judged });
+    const received = { receivedAt: clock.now(), removed: false, batch: { formId, index } };
+    return papers.put({ id, nominationId, slot, ...received, ...judged }, replaces);
   };
 
 /** One upload is one version of one object, so its file has one id however often it is told. */

@@ -12,7 +12,7 @@ type Common = { readonly name: string; readonly size: number };
 export type Judged =
   | (Common & { readonly state: "accepted" } & Pick<
         AcceptedFile,
-        "type" | "mediaType" | "sha256" | "pages" | "key" | "versionId"
+        "type" | "mediaType" | "sha256" | "pages" | "key" | "versionId" | "thumbnail"
       >)
   | (Common & {
       readonly state: "refused";
@@ -35,8 +35,18 @@ export const judgeUpload =
       const { reason, details = [] } = found;
       return { ...known, state: "refused", reason, details };
     }
-    const { type, mediaType, sha256, pages } = found;
+    const { type, mediaType, sha256, pages, thumbnail } = found;
     const pinned = await files.keep(ownerId, fileId, bytes, mediaType);
     const name = fittingFileName(uploaded.name, type);
-    return { ...known, name, state: "accepted", type, mediaType, sha256, pages, ...pinned };
+    return {
+      ...known,
+      name,
+      state: "accepted",
+      type,
+      mediaType,
+      sha256,
+      pages,
+      ...(thumbnail && { thumbnail }),
+      ...pinned,
+    };
   };

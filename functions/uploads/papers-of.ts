@@ -4,13 +4,14 @@ import type { CheckedFile } from "../../schemas/received-file.ts";
 import { StaleWrite } from "../frame/pure/errors.ts";
 import { changeDraft } from "../nominations/change-draft.ts";
 import { mayEdit } from "../nominations/editing.rules.ts";
-import { hasRoom, intoSlot, receiveFile } from "../nominations/papers/files.rules.ts";
+import { receiveFile } from "../nominations/papers/files.rules.ts";
+import { exceededLimit, intoSlot } from "../nominations/papers/pages.rules.ts";
 import type { World } from "../world.ts";
 
 type Papers = {
   /** What has come in before. */
   readonly files: readonly DossierFile[];
-  readonly put: (file: DossierFile) => Promise<CheckedFile>;
+  readonly put: (file: DossierFile, replaces?: string) => Promise<CheckedFile>;
 };
 
 /** The papers of a dossier, or those of a list of people; undefined where none may be added. */
@@ -29,14 +30,14 @@ export const papersOf =
 
 const putIntoDossier =
   ({ nominations }: Pick<World, "nominations">) =>
-  async (file: DossierFile): Promise<CheckedFile> => {
+  async (file: DossierFile, replaces?: string): Promise<CheckedFile> => {
     let { state } = file;
     const put = await changeDraft({ nominations })(file.nominationId, async (nomination) => {
       const files = await nominations.files(nomination.id);
       if (files.some(({ id }) => id === file.id)) return undefined;
-      const kept = fitting(file, files);
+      const kept = fitting(file, files, replaces);
       state = kept.state;
-      return receiveFile(nomination, files, kept);
+      return receiveFile(nomination, files, kept, replaces);
     });
     return { outcome: put.outcome === "sealed" ? "ignored" : state };
   };
@@ -45,14 +46,16 @@ const tries = 12;
 
 const putIntoList =
   ({ peopleLists }: Pick<World, "peopleLists">) =>
-  async (file: DossierFile): Promise<CheckedFile> => {
+  async (file: DossierFile, replaces?: string): Promise<CheckedFile> => {
     for (let attempt = 1; ; attempt += 1) {
       const list = await peopleLists.find(file.nominationId);
       if (!list || list.state === "submitted") return { outcome: "ignored" };
       const files = await peopleLists.files(list.id);
-      const kept = fitting(file, files);
+      const earlier = files.find(({ id }) => id === file.id);
+      if (earlier) return { outcome: earlier.state };
+      const kept = fitting(file, files, replaces);
       try {
-        await peopleLists.save(list, intoSlot(files, kept));
+        await peopleLists.save(list, intoSlot(files, kept, replaces));
         return { outcome: kept.state };
       } catch (error) {
         if (!(error instanceof StaleWrite) || attempt === tries) throw error;
@@ -60,19 +63,25 @@ const putIntoList =
     }
   };
 
-const fitting = (file: DossierFile, files: readonly DossierFile[]): DossierFile =>
-  file.state === "refused" || hasRoom(file.slot, files) ? file : beyondRoom(file);
-
-const beyondRoom = ({
-  id,
-  nominationId,
-  slot,
-  name,
-  size,
-  receivedAt,
-}: DossierFile): DossierFile => ({
-  ...{ id, nominationId, slot, name, size, receivedAt, removed: false },
-  state: "refused",
-  reason: "too-many-files",
-  details: [],
-});
+/** Turns a file for which there is no room into a refusal. */
+const fitting = (
+  file: DossierFile,
+  files: readonly DossierFile[],
+  replaces: string | undefined,
+): DossierFile => {
+  const reason = file.state === "accepted" ? exceededLimit(files, file, replaces) : undefined;
+  if (reason === undefined) return file;
+  return {
+    id: file.id,
+    nominationId: file.nominationId,
+    slot: file.slot,
+    name: file.name,
+    size: file.size,
+    receivedAt: file.receivedAt,
+    ...(file.batch && { batch: file.batch }),
+    removed: false,
+    state: "refused",
+    reason,
+    details: [],
+  };
+};

@@ -1,6 +1,7 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readDossier } from "../../infra/local/demo/papers.ts";
+import { makePng } from "../functions/adapters/inspection/make-pictures.ts";
 import { aVisit } from "./a-visit.ts";
 import { aBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
@@ -53,7 +54,6 @@ it("says why a file was refused, and keeps the place to send another", async () 
   await using visit = await aVisit(browser, stage.url, { as });
   const { page } = visit;
   await page.goto(files);
-  await page.locator("#tax-confirmation summary").click();
   await page.locator("#tax-confirmation-file").setInputFiles({
     name: "xac-nhan.pdf",
     mimeType: "application/pdf",
@@ -64,6 +64,29 @@ it("says why a file was refused, and keeps the place to send another", async () 
   await notice.waitFor();
   expect(await notice.textContent()).toMatch(/xac-nhan\.pdf.*PDF/s);
   expect(await page.locator("#tax-confirmation-file").count()).toBe(1);
+});
+
+it("sends several pages at once, in the order of their names, also after the signature expired", async () => {
+  await using visit = await aVisit(browser, stage.url, { as });
+  const { page } = visit;
+  await page.goto(files);
+  await page.route(
+    `${stage.store}/**`,
+    (route) => route.fulfill({ status: 403, headers: { "access-control-allow-origin": "*" } }),
+    { times: 1 },
+  );
+  await page.locator("#tax-confirmation-file").setInputFiles(
+    [10, 9].map((number) => ({
+      name: `trang-${number}.png`,
+      mimeType: "image/png",
+      buffer: makePng(number, 20),
+    })),
+  );
+  await page.locator("form:has(#tax-confirmation-file) button").click();
+  await page.locator(".notice.done").waitFor();
+  const names = await page.locator("#tax-confirmation .file-what > a").allTextContents();
+  expect(names.slice(1)).toEqual(["trang-9.png", "trang-10.png"]);
+  expect(await page.locator("#tax-confirmation img").count()).toBe(3);
 });
 
 it("tells of a lost connection and lets the same file be sent again", async () => {

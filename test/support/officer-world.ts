@@ -2,11 +2,12 @@ import { digest } from "../../functions/adapters/keys.ts";
 import { linked } from "../../functions/frame/pure/audit-chain.ts";
 import { StaleWrite } from "../../functions/frame/pure/errors.ts";
 import type { DossierFiles, Links, Nominations } from "../../functions/world.ts";
-import { isSlot, type Slot } from "../../schemas/catalogue/slots.ts";
+import type { Slot } from "../../schemas/catalogue/slots.ts";
 import type { DossierFile, DossierVersion } from "../../schemas/dossier.ts";
 import type { NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
+import { parseUploadKey, uploadKey } from "../../schemas/upload-key.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
 import { aWorld } from "./a-world.ts";
@@ -76,16 +77,16 @@ export const filesOnPaper = () => {
   const uploads = new Map<string, { bytes: Uint8Array; name: string } | "too-large">();
   const kept: string[] = [];
   const files: DossierFiles = {
-    uploadForm: (id, slot, returnTo) =>
+    uploadForm: (nominationId, slot, returnTo, replaces) =>
       Promise.resolve({
         url: "http://store.example/uploads",
-        fields: { key: `incoming/${id}/${slot}/x`, success_action_redirect: returnTo },
+        fields: {
+          key: uploadKey({ nominationId, slot, formId: anId("f", 1), replaces }),
+          success_action_redirect: returnTo,
+        },
         largest: 20,
       }),
-    placeOf: (key) => {
-      const [place, nominationId = "", slot = "", fileId = ""] = key.split("/");
-      return place === "incoming" && isSlot(slot) ? { nominationId, slot, fileId } : undefined;
-    },
+    placeOf: parseUploadKey,
     opinionForm: () => Promise.reject(new Error("no session here")),
     opinionPlaceOf: () => undefined,
     receive: (key, version) => {

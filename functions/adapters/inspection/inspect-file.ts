@@ -6,6 +6,7 @@ import { inspectPdf } from "./inspect-pdf.ts";
 import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
 import { inspectWord } from "./inspect-word.ts";
 import { Refusal } from "./refusal.ts";
+import { makeThumbnail } from "./thumbnail.ts";
 
 /** A file as uploaded: what it is said to be, and what it is. */
 type UploadedFile = {
@@ -40,6 +41,7 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<I
   const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const type = admittedKind(content, declaredType);
   const pages = await inspectors[type](content, effort);
+  const thumbnail = makeThumbnail(content, type);
   return {
     outcome: "accepted",
     type,
@@ -47,6 +49,7 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<I
     sha256: createHash("sha256").update(content).digest("hex"),
     size: content.length,
     pages,
+    ...(thumbnail && { thumbnail }),
   };
 };
 

@@ -2,8 +2,8 @@
 
 /** Where the browser finds the stylesheet, the script, the icon and the fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.6e28d51b89e0.css",
-  upload: "/assets/upload.c02c8af89d06.js",
+  stylesheet: "/assets/stylesheet.7f67d30630ed.css",
+  upload: "/assets/upload.fc0340e3545a.js",
   compare: "/assets/compare.6f8089610714.js",
   back: "/assets/back.5a34af712db1.js",
   passkey: "/assets/passkey.629563bf8840.js",

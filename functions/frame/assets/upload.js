@@ -1,60 +1,100 @@
-/* Shows how far an upload is. Without this script the same form does the same thing. */
+/* Sends the chosen files one after another and shows progress. Without it the form sends one file. */
 document.querySelectorAll("form[data-upload]").forEach((form) => {
-  form.addEventListener("submit", (event) => {
-    const file = form.querySelector("input[type=file]")?.files[0];
-    if (!file) return;
-    event.preventDefault();
-    const { uploading, uploaded, failed, largest, tooLarge } = form.dataset;
-    const button = form.querySelector("button");
-    const bar = form.querySelector("progress") ?? document.createElement("progress");
-    const said = form.querySelector("[role=status]") ?? document.createElement("p");
-    said.setAttribute("role", "status");
-    // The store would refuse it too, but only when all of it has been sent.
-    if (file.size > Number(largest)) {
-      form.append(said);
-      said.textContent = tooLarge;
-      return;
-    }
-    bar.max = 100;
-    bar.value = 0;
-    bar.setAttribute("aria-label", uploading);
-    form.append(bar, said);
-    said.textContent = uploading;
-    button.disabled = true;
+  const { uploading, uploaded, failed, expired, largest, tooLarge, maxFiles, tooMany } =
+    form.dataset;
+  const input = form.querySelector("input[type=file]");
+  const button = form.querySelector("button");
+  const bar = document.createElement("progress");
+  const status = document.createElement("p");
+  bar.max = 100;
+  bar.setAttribute("aria-label", uploading);
+  status.setAttribute("role", "status");
+  input.multiple = maxFiles !== undefined;
 
-    const fields = new FormData(form);
-    // The store keeps the name only as ASCII; a form without a script cannot say it at all.
-    if (fields.has("x-amz-meta-name"))
-      fields.set("x-amz-meta-name", encodeURIComponent(file.name.slice(-150).toWellFormed()));
-    // A script may not read a page of ours through the redirect of another origin, so it asks the
-    // store for a plain answer and goes there itself.
-    const next = fields.get("success_action_redirect");
-    if (next) fields.set("success_action_redirect", "");
+  // After a lost connection, pressing the button again sends only the files that did not arrive.
+  const sent = new Set();
 
-    const request = new XMLHttpRequest();
-    const goOn = () => {
-      said.textContent = uploaded;
-      location.assign(next ?? request.responseURL);
-    };
-    const stop = () => {
-      bar.remove();
-      said.textContent = failed;
-      button.disabled = false;
-      button.focus();
-    };
-    request.upload.addEventListener("progress", ({ lengthComputable, loaded, total }) => {
-      if (!lengthComputable) return;
-      const percent = Math.floor((100 * loaded) / total);
-      // A screen reader hears every quarter, not every packet.
-      if (Math.floor(percent / 25) > Math.floor(bar.value / 25))
-        said.textContent = `${uploading} ${percent} %`;
-      bar.value = percent;
+  const report = (text) => {
+    form.append(status);
+    status.textContent = text;
+  };
+
+  // Resolves to the HTTP status, or 0 when the connection failed.
+  const send = (file, label) =>
+    new Promise((resolve) => {
+      const fields = new FormData(form);
+      fields.set("file", file);
+      // Checks finish in any order; the index in the key keeps the pages in this one.
+      if (input.multiple) fields.set("key", `${fields.get("key")}/${sent.size}`);
+      // The store keeps the name only as ASCII, and half a surrogate pair cannot be encoded.
+      const name = Array.from(file.name).slice(-150).join("");
+      fields.set("x-amz-meta-name", encodeURIComponent(name));
+      // A script may not read our page through another origin's redirect, so it navigates itself.
+      fields.set("success_action_redirect", "");
+
+      const request = new XMLHttpRequest();
+      bar.value = 0;
+      status.textContent = label;
+      request.upload.addEventListener("progress", ({ lengthComputable, loaded, total }) => {
+        if (!lengthComputable) return;
+        const percent = Math.floor((100 * loaded) / total);
+        // A screen reader hears every quarter, not every packet.
+        if (Math.floor(percent / 25) > Math.floor(bar.value / 25))
+          status.textContent = `${label} ${percent} %`;
+        bar.value = percent;
+      });
+      request.addEventListener("loadend", () => resolve(request.status));
+      request.timeout = 600000;
+      request.open("POST", form.action);
+      request.send(fields);
     });
-    request.addEventListener("load", () => (request.status < 400 ? goOn() : stop()));
-    request.addEventListener("error", stop);
-    request.addEventListener("timeout", stop);
-    request.timeout = 600000;
-    request.open("POST", form.action);
-    request.send(fields);
+
+  // The store's signature lasts an hour. The same page, loaded again, carries a new one.
+  const renewSignature = async () => {
+    // Without a connection there is no page, and the caller reports the expiry.
+    const html = await fetch(location.href)
+      .then((response) => response.text())
+      .catch(() => "");
+    const fresh = new DOMParser().parseFromString(html, "text/html").getElementById(input.id)?.form;
+    if (!fresh) return false;
+    form.querySelectorAll("input[type=hidden]").forEach((field) => field.remove());
+    form.prepend(...fresh.querySelectorAll("input[type=hidden]"));
+    return true;
+  };
+
+  form.addEventListener("submit", async (event) => {
+    // Pickers report files in no fixed order. Cameras and scanners number theirs.
+    const files = Array.from(input.files).sort((a, b) =>
+      a.name.localeCompare(b.name, "vi", { numeric: true }),
+    );
+    if (files.length === 0) return;
+    event.preventDefault();
+    const about = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
+    if (files.length > Number(maxFiles)) return report(tooMany);
+    // The store would refuse it too, but only when all of it has been sent.
+    const oversized = files.find(({ size }) => size > Number(largest));
+    if (oversized) return report(about(oversized, tooLarge));
+
+    form.append(bar, status);
+    button.disabled = true;
+    for (const [index, file] of files.entries()) {
+      if (sent.has(file)) continue;
+      const label = files.length > 1 ? `${uploading} (${index + 1}/${files.length})` : uploading;
+      let code = await send(file, label);
+      // A new signature starts a new batch, which could replace the files that were already sent.
+      if (code === 403 && sent.size === 0 && (await renewSignature()))
+        code = await send(file, label);
+      if (code === 0 || code >= 400) {
+        bar.remove();
+        button.disabled = false;
+        button.focus();
+        return report(about(file, code === 403 ? expired : failed));
+      }
+      sent.add(file);
+    }
+    status.textContent = uploaded;
+    const next = new URL(form.elements.success_action_redirect.value);
+    if (sent.size > 1) next.searchParams.set("count", sent.size);
+    location.assign(next);
   });
 });

@@ -1,9 +1,12 @@
 import type { Child } from "hono/jsx";
+import type { Thumbnail } from "../../../schemas/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { kitWords } from "../words/kit.words.ts";
 
 type Props = {
   readonly language: Language;
+  /** The anchor of the row. */
+  readonly id?: string;
   readonly name: string;
   readonly href: string;
   /** What the file is in the dossier: "Báo cáo thành tích". */
@@ -11,12 +14,24 @@ type Props = {
   readonly bytes: number;
   readonly pages?: number | undefined;
   readonly version?: number | undefined;
+  readonly thumbnail?: Thumbnail | undefined;
   /** A refusal, a warning or a form that belongs to this file. */
   readonly children?: Child;
 };
 
 /** One file of a dossier; put rows into `FileList`. */
-export const FileRow = ({ language, name, href, slot, bytes, pages, version, children }: Props) => {
+export const FileRow = ({
+  language,
+  id,
+  name,
+  href,
+  slot,
+  bytes,
+  pages,
+  version,
+  thumbnail,
+  children,
+}: Props) => {
   const words = kitWords[language];
   const facts = [
     fileSize(bytes, language),
@@ -24,7 +39,13 @@ export const FileRow = ({ language, name, href, slot, bytes, pages, version, chi
     version === undefined ? undefined : words.version(version),
   ].filter((fact) => fact !== undefined);
   return (
-    <li class="file">
+    <li class="file" id={id}>
+      {thumbnail && (
+        // The link beside it has the same target and carries the name.
+        <a class="thumbnail" href={href} tabindex={-1} aria-hidden="true">
+          <img src={thumbnail.url} width={thumbnail.width} height={thumbnail.height} alt="" />
+        </a>
+      )}
       <div class="file-what">
         {slot !== undefined && <span class="slot">{slot}</span>}
         <a href={href}>{name}</a>

@@ -19,13 +19,23 @@ type Props = {
   readonly accept?: string;
   readonly form: StoreForm;
   readonly act: string;
+  /** Lets the script send up to `max` files. The store takes one per request, so plain HTML offers one. */
+  readonly several?: { readonly max: number; readonly tooMany: string };
 };
 
 const accepted =
   ".pdf,.docx,.jpg,.jpeg,.png,application/pdf,application/vnd.openxmlformats-officedocument.wordprocessingml.document,image/jpeg,image/png";
 
-/** Sends one file to the store, with a progress bar where scripts run. */
-export const UploadForm = ({ language, name, label, accept = accepted, form, act }: Props) => {
+/** Sends files to the store, with a progress bar where scripts run. */
+export const UploadForm = ({
+  language,
+  name,
+  label,
+  accept = accepted,
+  form,
+  act,
+  several,
+}: Props) => {
   const kit = kitWords[language];
   return (
     <form
@@ -37,6 +47,9 @@ export const UploadForm = ({ language, name, label, accept = accepted, form, act
       data-uploading={kit.uploading}
       data-uploaded={kit.uploaded}
       data-failed={kit.uploadFailed}
+      data-expired={kit.uploadExpired}
+      data-max-files={several?.max}
+      data-too-many={several?.tooMany}
       data-largest={form.largest}
       data-too-large={kit.uploadTooLarge(Math.floor(form.largest / 1024 ** 2))}
     >

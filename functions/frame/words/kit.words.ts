@@ -49,6 +49,8 @@ export const kitWords = catalogue({
     uploaded: "Đã tải lên, đang kiểm tra",
     uploadFailed:
       "Chưa tải lên được. Nếu tệp trống hoặc lớn hơn 20 MB, hãy chọn tệp khác; nếu không, kiểm tra mạng rồi gửi lại. Chỗ đã nhập vẫn còn.",
+    uploadExpired:
+      "Trang này đã mở quá lâu nên tệp chưa được gửi. Hãy tải lại trang rồi chọn lại tệp.",
     uploadTooLarge: (megabytes: number) =>
       `Tệp này lớn hơn ${megabytes} MB nên chưa được gửi. Hãy chụp hoặc quét lại với chất lượng thấp hơn, rồi chọn tệp mới.`,
   },
@@ -99,6 +101,8 @@ export const kitWords = catalogue({
     uploaded: "Uploaded, being checked",
     uploadFailed:
       "Not uploaded. If the file is empty or larger than 20 MB, choose another; if not, check the connection and send again. What you typed is kept.",
+    uploadExpired:
+      "This page has been open too long, so the file was not sent. Reload the page and choose the file again.",
     uploadTooLarge: (megabytes: number) =>
       `This file is larger than ${megabytes} MB, so it was not sent. Scan or photograph it again at lower quality, then choose the new file.`,
   },

@@ -10,6 +10,7 @@ import type { World } from "../../world.ts";
 import { changeDraft } from "../change-draft.ts";
 import { mayEdit } from "../editing.rules.ts";
 import { toWriter } from "../tell-people.ts";
+import { currentFiles } from "../file-order.rules.ts";
 import { type Fact, factsOf } from "./writing.rules.ts";
 import { writingWords } from "./writing.words.ts";
 import { factsAnswered } from "./confirm.mails.ts";
@@ -48,7 +49,7 @@ export const checkFacts =
     const page = {
       ...{ frame, nomination, facts, filesAt },
       ...{ unit: unit?.name ?? "", writer: writer.name },
-      files: files.flatMap((file) => (file.state === "accepted" && !file.removed ? [file] : [])),
+      files: currentFiles(files),
     };
     if (!mayEdit(nomination)) return show(ConfirmPage({ ...page, said: "sealed" }));
     if (method === "GET") {

@@ -17,6 +17,7 @@ import { ToAnswer } from "../questions.page.tsx";
 import { Unpledged } from "../unpledged.page.tsx";
 import { RemindedToday } from "../reminded.page.tsx";
 import { UnlistedNotice } from "../unlisted.page.tsx";
+import { filesOfVersion } from "../file-order.rules.ts";
 import { Questions, QuestionWaits } from "./asked.page.tsx";
 import { formIdOf, mayReassign } from "./desk-acts.rules.ts";
 import { DossierTasks } from "./dossier-tasks.page.tsx";
@@ -189,17 +190,15 @@ const Files = ({
   version,
 }: NominationView & { readonly version: DossierVersion }) => (
   <FileList>
-    {files
-      .filter(({ id }) => version.fileIds.includes(id))
-      .map((file) => (
-        <FileRow
-          language={language}
-          name={file.name}
-          slot={slots[file.slot][language]}
-          href={`/nominations/${nomination.id}/files/${file.id}`}
-          bytes={file.size}
-          version={version.number}
-        />
-      ))}
+    {filesOfVersion(version, files).map((file) => (
+      <FileRow
+        language={language}
+        name={file.name}
+        slot={slots[file.slot][language]}
+        href={`/nominations/${nomination.id}/files/${file.id}`}
+        bytes={file.size}
+        version={version.number}
+      />
+    ))}
   </FileList>
 );

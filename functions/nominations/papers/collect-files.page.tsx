@@ -1,12 +1,9 @@
-import type { Child } from "hono/jsx";
-import { isDrawn, type Slot, slots } from "../../../schemas/catalogue/slots.ts";
-import { mostEvidence } from "../../../schemas/dossier.ts";
+import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../frame/parts/button.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { type ShapeName, StateTag } from "../../frame/parts/state-tag.tsx";
-import { UploadForm, type StoreForm } from "../../frame/parts/upload-form.tsx";
 import { dateAndTime } from "../../frame/pure/dates.ts";
 import type { Frame } from "../../frame/pure/frame.ts";
 import { type EntryState, papersMissing, type SlotEntry } from "../checklist.rules.ts";
@@ -16,9 +13,7 @@ import type { Awaited } from "./files.rules.ts";
 import { scoreWords } from "../scores/scores.words.ts";
 import { filesWords } from "./files.words.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
-
-/** The form by which one slot takes a file; a slot without one is full. */
-export type SlotForm = { readonly slot: Slot; readonly form: StoreForm };
+import { type SlotForm, SlotUploads } from "./slot-uploads.page.tsx";
 
 /** Whose papers they are: those of one dossier, or those that stand for a whole list. */
 export type PapersOf = {
@@ -48,7 +43,10 @@ export const CollectFilesPage = (props: Props) => {
   const { language } = frame;
   const words = filesWords[language];
   const missing = papersMissing(props.slots);
-  const toMend = props.slots.filter(({ state }) => state === "fix").length;
+  const toMend = props.slots.filter(
+    ({ state, filled }) => state === "fix" || (state === "refused" && filled),
+  ).length;
+  const pending = awaited !== undefined && awaited.outcome !== "received";
   return (
     <Layout
       frame={frame}
@@ -65,7 +63,9 @@ export const CollectFilesPage = (props: Props) => {
             ? words.stillMissing(missing)
             : toMend > 0
               ? words.stillToMend(toMend)
-              : words.complete}
+              : pending
+                ? words.checking
+                : words.complete}
         </strong>
       </p>
       {props.slots.map((entry) => (
@@ -83,12 +83,11 @@ export const CollectFilesPage = (props: Props) => {
 const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry }) => {
   const { frame, of, forms, awaited } = props;
   const { language } = frame;
-  const words = filesWords[language];
   const { slot, files } = entry;
-  const form = forms.find((one) => one.slot === slot)?.form;
   const confirmed = files[0]?.confirmed;
   // While a file is checked the page renews itself, and would lose what was being chosen.
   const noFile = awaited?.outcome === "checking" || entry.byScale || confirmed !== undefined;
+  const offered = noFile ? undefined : forms.filter((form) => form.slot === slot);
   return (
     <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
       <div class="slot-head">
@@ -99,7 +98,7 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
           checking={awaited?.outcome === "checking" && awaited.slot === slot}
         />
       </div>
-      <SlotFiles frame={frame} here={of.here} entry={entry} />
+      <SlotFiles frame={frame} here={of.here} entry={entry} forms={offered} />
       {isDrawn(slot) && files.length === 0 && of.report !== undefined && (
         <p>
           <a href={of.report.href}>{of.report.label}</a>
@@ -115,51 +114,10 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
           {reportWords[language].confirmedBy(confirmed.by, dateAndTime(confirmed.at, language))}
         </p>
       )}
-      {noFile ? null : form === undefined ? (
-        <p class="hint">{words.full(mostEvidence)}</p>
-      ) : (
-        <Folded
-          title={
-            entry.state === "asked"
-              ? words.signedByHand
-              : entry.state === "done" && (entry.several ? words.more : words.replace)
-          }
-        >
-          <UploadForm
-            language={language}
-            name={slot}
-            label={words.choose(slots[slot][language])}
-            form={form}
-            act={
-              entry.state !== "fix" || files.length === 0
-                ? words.send
-                : entry.several
-                  ? words.more
-                  : words.replace
-            }
-          />
-        </Folded>
-      )}
+      {offered && <SlotUploads language={language} here={of.here} entry={entry} forms={offered} />}
     </section>
   );
 };
-
-/** Folds what a place that lacks nothing seldom needs, so that the missing papers stand out. */
-const Folded = ({
-  title,
-  children,
-}: {
-  readonly title: string | false;
-  readonly children: Child;
-}) =>
-  title === false ? (
-    <>{children}</>
-  ) : (
-    <details>
-      <summary>{title}</summary>
-      {children}
-    </details>
-  );
 
 const shapes: Readonly<Record<EntryState, ShapeName>> = {
   done: "tick",
@@ -193,20 +151,22 @@ const AwaitedNotice = ({ language, awaited }: AwaitedNoticeProps) => {
   switch (awaited?.outcome) {
     case undefined:
       return null;
-    case "received":
-      return awaited.file.state === "refused" ? (
-        <Notice kind="problem" title={words.refused(awaited.file.name)}>
-          <p>
-            <a href={`#${awaited.file.slot}`}>{slots[awaited.file.slot][language]}</a>
-          </p>
+    case "received": {
+      const refused = awaited.files.find(({ state }) => state === "refused");
+      const link = <a href={`#${awaited.slot}`}>{slots[awaited.slot][language]}</a>;
+      return refused ? (
+        <Notice kind="problem" title={words.refused(refused.name)}>
+          <p>{link}</p>
         </Notice>
       ) : (
         <Notice kind="done" title={words.received}>
           <p>
-            {slots[awaited.file.slot][language]}: {awaited.file.name}
+            {link}: {awaited.files.map(({ name }) => name).join(", ")}
           </p>
+          <p>{words.receivedNext}</p>
         </Notice>
       );
+    }
     case "checking":
       return (
         <Notice kind="info" title={words.checking}>

@@ -1,8 +1,6 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import { clock, files, nominations, publicUrl, registry } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
@@ -16,35 +14,42 @@ import { mayEdit } from "../editing.rules.ts";
 import { findEditable } from "../find-nomination.ts";
 import { reportHint } from "../report/report.words.ts";
 import { scaleFor } from "../scale-for.ts";
-import type { FilesChanged } from "./files.rules.ts";
+import { afterEdit, editFiles } from "./files.rules.ts";
 import { filesWords } from "./files.words.ts";
 import { showPapers } from "./show-papers.ts";
 
-/** The papers of a dossier: one form for each, posting straight to the store; a POST takes one out. */
+/** The papers of a dossier: one form for each, posting straight to the store; a POST removes or moves a file. */
 export const collectFiles =
   (world: Pick<World, "clock" | "files" | "nominations" | "publicUrl" | "registry">) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { nomination, seat } = await findEditable(world)(visit.viewer, visit.params["id"]);
     if (!mayEdit(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
     return visit.method === "POST"
-      ? takeOut(world, visit, nomination, seat)
+      ? applyEdit(world, visit, nomination, seat)
       : showFiles(world, visit, nomination);
   };
 
-const takeOut = async (
+const applyEdit = async (
   { nominations, clock }: Pick<World, "clock" | "nominations">,
   { form }: SignedInVisit,
   { id }: Nomination,
   seat: PersonRole,
 ): Promise<Reply> => {
-  const wanted = form.get("remove");
-  const by = { actor: actorIn(seat), at: clock.now() };
+  let files: readonly DossierFile[] = [];
+  const at = clock.now();
   await changeDraft({ nominations })(id, async (nomination) => {
-    const files = await nominations.files(id);
-    const file = files.find((one) => one.id === wanted && !one.removed);
-    return file && removeFile(nomination, file, by);
+    files = await nominations.files(id);
+    const edit = editFiles(form, files);
+    if (!edit) return undefined;
+    const { kind, file, changed } = edit;
+    const facts = { slot: file.slot, name: file.name, file: file.id };
+    return {
+      after: { ...nomination, updatedAt: at },
+      files: changed,
+      events: [{ kind, at, actor: actorIn(seat), facts }],
+    };
   });
-  return seeOther(`/nominations/${id}/files?said=removed`);
+  return seeOther(`/nominations/${id}/files${afterEdit(form, files)}`);
 };
 
 const showFiles = async (
@@ -69,24 +74,6 @@ const showFiles = async (
     },
   });
 };
-
-/** Takes a file out of the dossier; it is kept, because earlier versions show it. */
-const removeFile = (
-  nomination: Nomination,
-  file: DossierFile,
-  { actor, at }: { readonly actor: Actor; readonly at: Instant },
-): FilesChanged => ({
-  after: { ...nomination, updatedAt: at },
-  files: [{ ...file, removed: true }],
-  events: [
-    {
-      kind: "file-removed",
-      at,
-      actor,
-      facts: { slot: file.slot, name: file.name, file: file.id },
-    },
-  ],
-});
 
 export const handler = page({
   name: "collect-files",

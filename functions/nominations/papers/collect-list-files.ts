@@ -6,6 +6,7 @@ import { seeOther, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { findPeopleList } from "../find-people-list.ts";
 import { listPapers } from "../by-sheet/people-list.rules.ts";
+import { afterEdit, editFiles } from "./files.rules.ts";
 import { filesWords } from "./files.words.ts";
 import { showPapers } from "./show-papers.ts";
 
@@ -18,9 +19,9 @@ export const collectListFiles =
     if (list.state === "submitted") return seeOther(there);
     const files = await world.peopleLists.files(list.id);
     if (visit.method === "POST") {
-      const file = files.find(({ id }) => id === visit.form.get("remove"));
-      if (file) await world.peopleLists.save(list, [{ ...file, removed: true }]);
-      return seeOther(`${there}/files?said=removed`);
+      const edit = editFiles(visit.form, files);
+      if (edit) await world.peopleLists.save(list, edit.changed);
+      return seeOther(`${there}/files${afterEdit(visit.form, files)}`);
     }
     const { language } = visit.frame;
     const words = filesWords[language];

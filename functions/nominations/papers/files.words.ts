@@ -4,10 +4,25 @@ import { catalogue } from "../../frame/words/catalogue.ts";
 export const filesWords = catalogue({
   vi: {
     title: "Giấy tờ của hồ sơ",
-    lead: "Gửi từng tờ một. Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Gửi xong tờ nào, tờ đó được lưu ngay.",
+    lead: "Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp. Gửi xong tệp nào, tệp đó được lưu ngay.",
     choose: (slot: string) => `Chọn tệp: ${slot}`,
     send: "Gửi tệp",
     replace: "Gửi tệp khác thay tệp này",
+    replaceOne: "Thay",
+    replaceAll: "Thay toàn bộ bằng bản mới",
+    replaceAllHint: (count: number) =>
+      `Bản mới sẽ thay ${count} tệp ở trên. Nếu chỉ thiếu trang, hãy chọn “Gửi thêm trang”.`,
+    chooseReplacement: (name: string) => `Chọn tệp thay cho: ${name}`,
+    addPage: "Gửi thêm trang",
+    pageOf: (number: number, count: number) => `Trang ${number}/${count}`,
+    fileOf: (number: number, count: number) => `Tệp ${number}/${count}`,
+    moveUp: "Lên",
+    moveDown: "Xuống",
+    tooMany: (room: number) =>
+      `Mục này chỉ nhận thêm được ${room} tệp nên chưa tệp nào được gửi. Hãy chọn ít tệp hơn, hoặc gộp các trang thành một tệp PDF.`,
+    dossierFull: (count: number) =>
+      `Hồ sơ đã đủ ${count} tệp. Hãy bỏ bớt tệp, hoặc gộp các trang của một giấy thành một tệp PDF.`,
+    receivedNext: "Nếu giấy này còn trang khác, hãy gửi thêm; các trang đã gửi vẫn còn.",
     more: "Gửi thêm một tệp",
     signedByHand: "Gửi bản đã ký tay, đóng dấu",
     full: (count: number) => `Đã đủ ${count} tệp. Muốn gửi tệp khác, hãy bỏ bớt một tệp.`,
@@ -26,15 +41,30 @@ export const filesWords = catalogue({
     done: "Xong, về hồ sơ",
     forAll: (people: number) => `Dùng chung cho ${people} người`,
     leadForAll:
-      "Mỗi tờ gửi một lần, có tên mọi người trong danh sách, và đứng trong hồ sơ của từng người. Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB.",
+      "Mỗi tờ gửi một lần, có tên mọi người trong danh sách, và đứng trong hồ sơ của từng người. Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp.",
     backToList: "Xong, về danh sách",
   },
   en: {
     title: "Papers of the dossier",
-    lead: "Send one paper at a time. A clear photograph, PDF or Word (.docx) will do, up to 20 MB each. What is sent is kept at once.",
+    lead: "A clear photograph, PDF or Word (.docx) will do, up to 20 MB each. If a paper has several pages, send them all, in up to 20 files. What is sent is kept at once.",
     choose: (slot: string) => `Choose a file: ${slot}`,
     send: "Send the file",
     replace: "Send another file in its place",
+    replaceOne: "Replace",
+    replaceAll: "Replace the whole paper",
+    replaceAllHint: (count) =>
+      `The new version replaces ${count === 1 ? "the file" : `the ${count} files`} above. If only a page is missing, choose “Add pages”.`,
+    chooseReplacement: (name) => `Choose a replacement for: ${name}`,
+    addPage: "Add pages",
+    pageOf: (number, count) => `Page ${number} of ${count}`,
+    fileOf: (number, count) => `File ${number} of ${count}`,
+    moveUp: "Up",
+    moveDown: "Down",
+    tooMany: (room) =>
+      `There is room for only ${room} more, so nothing was sent. Choose fewer files, or combine the pages into one PDF.`,
+    dossierFull: (count) =>
+      `The dossier has its ${count} files. Take one out, or combine the pages of a paper into one PDF.`,
+    receivedNext: "If the paper has more pages, add them; the pages you sent stay.",
     more: "Send one more file",
     signedByHand: "Send a copy signed by hand",
     full: (count: number) => `There are ${count} files. To send another, take one out.`,
@@ -54,7 +84,7 @@ export const filesWords = catalogue({
     done: "Done, back to the dossier",
     forAll: (people) => `For all ${people} people`,
     leadForAll:
-      "Send each paper once, with the names of everybody on the list; it stands in the dossier of each. A clear photograph, PDF or Word (.docx) will do, up to 20 MB each.",
+      "Send each paper once, with the names of everybody on the list; it stands in the dossier of each. A clear photograph, PDF or Word (.docx) will do, up to 20 MB each. If a paper has several pages, send them all, in up to 20 files.",
     backToList: "Done, back to the list",
   },
 });

@@ -1,10 +1,13 @@
+import { maxFilesPerDocument, maxFilesPerDossier, mostEvidence } from "../../../schemas/dossier.ts";
 import type { RefusalReason } from "../../../schemas/inspection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { catalogue } from "../../frame/words/catalogue.ts";
 
 /** Why a file was not taken: what is wrong with it, and what to do. */
 type Refusal = { readonly why: string; readonly next: string };
-type Reasons = Readonly<Record<RefusalReason | "too-many-files" | "not-a-scan", Refusal>>;
+type Reasons = Readonly<
+  Record<RefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>
+>;
 
 const reasons = catalogue<Reasons>({
   vi: {
@@ -86,8 +89,12 @@ const reasons = catalogue<Reasons>({
       next: "Quét hoặc chụp tờ ý kiến đã ký, rồi gửi PDF hoặc ảnh (JPG, PNG).",
     },
     "too-many-files": {
-      why: "Mục này đã đủ số tệp tối đa.",
+      why: `Mục này đã đủ số tệp tối đa (${maxFilesPerDocument} tệp cho một giấy, ${mostEvidence} tệp minh chứng).`,
       next: "Bỏ bớt một tệp cũ rồi gửi lại tệp này.",
+    },
+    "dossier-full": {
+      why: `Hồ sơ đã đủ ${maxFilesPerDossier} tệp.`,
+      next: "Bỏ bớt tệp, hoặc gộp các trang của một giấy thành một tệp PDF, rồi gửi lại.",
     },
   },
   en: {
@@ -169,8 +176,12 @@ const reasons = catalogue<Reasons>({
       next: "Scan or photograph the signed paper and send PDF or a picture (JPG, PNG).",
     },
     "too-many-files": {
-      why: "There are as many files here as there may be.",
+      why: `There are as many files here as there may be (${maxFilesPerDocument} for a paper, ${mostEvidence} of evidence).`,
       next: "Take out an older one, then send this one again.",
+    },
+    "dossier-full": {
+      why: `The dossier already has ${maxFilesPerDossier} files.`,
+      next: "Take a file out, or combine the pages of a paper into one PDF, then send it again.",
     },
   },
 });

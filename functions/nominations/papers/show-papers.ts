@@ -4,8 +4,10 @@ import type { SignedInVisit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import type { SlotEntry } from "../checklist.rules.ts";
-import { CollectFilesPage, type PapersOf, type SlotForm } from "./collect-files.page.tsx";
-import { awaitedFile, awaiting, hasRoom } from "./files.rules.ts";
+import { CollectFilesPage, type PapersOf } from "./collect-files.page.tsx";
+import { awaitedFile, awaiting } from "./files.rules.ts";
+import { roomIn } from "./pages.rules.ts";
+import type { SlotForm } from "./slot-uploads.page.tsx";
 
 type Papers = {
   /** The nomination or list for which the store takes them. */
@@ -24,29 +26,45 @@ export const showPapers =
     return show(
       CollectFilesPage({
         ...{ frame, of, slots, awaited },
-        forms: await formsFor(world, papers),
+        forms: await formsFor(world, papers, query.get("replace")),
         ...(awaited?.outcome === "checking" && {
-          refresh: `${of.here}?${awaiting(awaited.slot, files, awaited.look + 1)}`,
+          refresh: `${of.here}?${awaited.nextQuery}`,
         }),
         removed: query.get("said") === "removed",
       }),
     );
   };
 
-/** Making a form is arithmetic only: nothing is called, however many slots there are. */
+/**
+ * Signs the upload forms; this calls no service. A form that replaces is made only where the user
+ * asked for it (`?replace={file id or slot}`) or the document was returned, which keeps the page small.
+ */
 const formsFor = (
   world: Pick<World, "files" | "publicUrl">,
   { id, of, files, slots }: Papers,
+  toReplace: string | null,
 ): Promise<SlotForm[]> =>
   Promise.all(
-    slots
-      .filter(({ slot }) => hasRoom(slot, files))
-      .map(async ({ slot }) => ({
-        slot,
-        form: await world.files.uploadForm(
-          id,
-          slot,
-          `${world.publicUrl}${of.here}?${awaiting(slot, files)}`,
-        ),
-      })),
+    slots.flatMap((entry) => {
+      const { slot } = entry;
+      const returnTo = `${world.publicUrl}${of.here}?${awaiting(slot, files)}`;
+      return [replacedIn(entry, toReplace) ?? [], undefined]
+        .flat()
+        .map((replaces) => ({ slot, replaces, room: roomIn(files, slot, replaces) }))
+        .filter(({ room }) => room > 0)
+        .map(async (target) => ({
+          ...target,
+          form: await world.files.uploadForm(id, slot, returnTo, target.replaces),
+        }));
+    }),
   );
+
+const replacedIn = (
+  { slot, files, several, state }: SlotEntry,
+  toReplace: string | null,
+): string | undefined => {
+  const page = files.find(({ id }) => id === toReplace);
+  if (page) return page.id;
+  const whole = toReplace === slot || state === "fix";
+  return whole && !several && files.length > 0 ? "all" : undefined;
+};

@@ -1,23 +1,28 @@
+import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import { HiddenNonce } from "../../frame/parts/field.tsx";
 import { FileList, FileRow } from "../../frame/parts/file-list.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
+import { UploadForm } from "../../frame/parts/upload-form.tsx";
 import type { Frame } from "../../frame/pure/frame.ts";
 import type { RefusedFile, SlotEntry } from "../checklist.rules.ts";
 import { ReturnedFor } from "../dossier-parts.page.tsx";
 import { filesWords } from "./files.words.ts";
 import { refusalWords } from "./refusals.words.ts";
+import type { SlotForm } from "./slot-uploads.page.tsx";
 
 type Props = {
   readonly frame: Frame;
   /** Where the papers are handed in; each is seen below. */
   readonly here: string;
   readonly entry: SlotEntry;
+  /** Undefined while the slot takes no uploads. */
+  readonly forms: readonly SlotForm[] | undefined;
 };
 
 /** The files of one slot, the last refusal with its reason, and what a return asks for. */
-export const SlotFiles = ({ frame, here, entry }: Props) => {
+export const SlotFiles = (props: Props) => {
+  const { frame, here, entry } = props;
   const { language } = frame;
-  const words = filesWords[language];
   return (
     <>
       <ReturnedFor language={language} reasons={entry.reasons} />
@@ -27,21 +32,76 @@ export const SlotFiles = ({ frame, here, entry }: Props) => {
       {entry.files.length > 0 && (
         <FileList>
           {entry.files.map((file) => (
-            <FileRow
-              language={language}
-              name={file.name}
-              href={`${here}/${file.id}`}
-              bytes={file.size}
-              pages={file.pages ?? undefined}
-            >
-              <Remove frame={frame} here={here} file={file} act={words.remove} />
-            </FileRow>
+            <PageRow {...props} file={file} />
           ))}
         </FileList>
       )}
     </>
   );
 };
+
+const PageRow = ({ frame, here, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
+  const { language } = frame;
+  const words = filesWords[language];
+  const count = entry.files.length;
+  const number = entry.files.indexOf(file) + 1;
+  const isPage =
+    !entry.several && entry.files.every(({ mediaType }) => mediaType.startsWith("image/"));
+  const replacement = forms?.find(({ replaces }) => replaces === file.id);
+  const row = { frame, here, file };
+  return (
+    <FileRow
+      language={language}
+      id={file.id}
+      name={file.name}
+      href={`${here}/${file.id}`}
+      slot={count > 1 ? (isPage ? words.pageOf : words.fileOf)(number, count) : undefined}
+      bytes={file.size}
+      pages={file.pages ?? undefined}
+      thumbnail={file.thumbnail}
+    >
+      <div class="file-acts">
+        {number > 1 && <Move {...row} to={number - 1} act={words.moveUp} />}
+        {number < count && <Move {...row} to={number + 1} act={words.moveDown} />}
+        {forms && !replacement && (
+          <a href={`${here}?replace=${file.id}#${file.id}`}>
+            {words.replaceOne}
+            <span class="hidden"> – {file.name}</span>
+          </a>
+        )}
+        <Remove {...row} act={words.remove} />
+      </div>
+      {replacement && (
+        <UploadForm
+          language={language}
+          name="replacement"
+          label={words.chooseReplacement(file.name)}
+          form={replacement.form}
+          act={words.replace}
+        />
+      )}
+    </FileRow>
+  );
+};
+
+/** Names the target position, not a direction, so that sending it twice moves the page once. */
+const Move = ({
+  frame,
+  here,
+  file,
+  to,
+  act,
+}: OfFile & { readonly to: number; readonly act: string }) => (
+  <form method="post" action={here}>
+    <HiddenNonce frame={frame} />
+    <input type="hidden" name="move" value={file.id} />
+    <input type="hidden" name="to" value={to} />
+    <button class="plain" type="submit">
+      {act}
+      <span class="hidden"> – {file.name}</span>
+    </button>
+  </form>
+);
 
 type OfFile = {
   readonly frame: Frame;

@@ -63,6 +63,7 @@ export const isRecused = (
 /** What whoever writes a dossier does, for the own cooperative or for another. */
 const writing: readonly NominationEvent["kind"][] = [
   ...(["drafted", "described", "scored", "file-removed", "submitted", "resubmitted"] as const),
+  "file-moved",
 ];
 
 /** The nominee's own name, at the nominee's own body. */

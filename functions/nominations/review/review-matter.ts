@@ -8,6 +8,7 @@ import { awardHistories } from "../past-awards.ts";
 import { pledgeFor } from "../../campaigns/pledged.ts";
 import { questionsIn } from "../ask/questions.rules.ts";
 import { objectionsIn } from "../objections/objections.rules.ts";
+import { filesOfVersion } from "../file-order.rules.ts";
 import type { ReviewWork } from "./follow-review.ts";
 import type { ReviewMatter } from "./matter.rules.ts";
 
@@ -65,9 +66,6 @@ export const boundDossier =
     if (dossier === undefined || dossier.hash !== link.dossierHash) {
       return { dossier: undefined, files: [] };
     }
-    const all = await nominations.files(id);
-    const files = all
-      .filter((file) => file.state === "accepted")
-      .filter((file) => dossier.fileIds.includes(file.id));
+    const files = filesOfVersion(dossier, await nominations.files(id));
     return { dossier, files };
   };

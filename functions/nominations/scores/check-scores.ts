@@ -17,6 +17,7 @@ import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { readGiven, totalOf, withGiven } from "./scores.rules.ts";
 
@@ -45,9 +46,7 @@ export const checkScores =
       if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
       if (!sheet || !isOf(link, nomination)) return showDeadLink(world)(frame, "new-version");
       if (nomination.state !== "in-stage") return showDeadLink(world)(frame, "superseded");
-      const files = (await world.nominations.files(nomination.id))
-        .filter((file) => file.state === "accepted")
-        .filter(({ removed }) => !removed);
+      const files = currentFiles(await world.nominations.files(nomination.id));
       const shown = { frame, nomination, sheet, files, due: link.expires };
       if (method === "GET") return show(CheckScoresPage(shown));
       const read = readGiven((field) => form.get(field) ?? undefined, sheet.lines, "checked");

@@ -6,6 +6,7 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import type { Changed } from "../editing.rules.ts";
+import { currentFiles } from "../file-order.rules.ts";
 
 /** What a submission is made from. */
 type SubmissionFacts = {
@@ -34,9 +35,7 @@ export const submission = (
   { nomination, files, route, stage, next, written, actor, at }: SubmissionFacts,
   sha256: (text: string) => string,
 ): Changed & { readonly dossier: DossierVersion } => {
-  const sealed = files
-    .filter((file) => file.state === "accepted")
-    .filter(({ removed }) => !removed);
+  const sealed = currentFiles(files);
   const number = nomination.dossierVersion + 1;
   const { scoreSheet } = nomination;
   const content = {
@@ -49,6 +48,8 @@ export const submission = (
     ...(scoreSheet && {
       scores: scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
     }),
+    fileIds: sealed.map(({ id }) => id),
+    ordered: true as const,
   };
   const hash = dossierHash({ ...content, files: sealed }, sha256);
   const again = nomination.dossierVersion > 0;
@@ -71,7 +72,7 @@ export const submission = (
         facts: { version: String(number), hash, stage },
       },
     ],
-    dossier: { ...content, hash, fileIds: sealed.map(({ id }) => id), submittedAt: at },
+    dossier: { ...content, hash, submittedAt: at },
   };
 };
 
@@ -80,7 +81,10 @@ type SealedContent = Pick<
   DossierVersion,
   | ("nominationId" | "number" | "nomineeName" | "achievements" | "earlierAwards")
   | ("written" | "scores")
-> & { readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[] };
+> &
+  Partial<Pick<DossierVersion, "fileIds" | "ordered">> & {
+    readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[];
+  };
 
 /** The seal of a dossier version; can be made again from the version and its files. */
 export const dossierHash = (content: SealedContent, sha256: (text: string) => string): string =>
@@ -93,6 +97,7 @@ export const dossierHash = (content: SealedContent, sha256: (text: string) => st
       earlierAwards: content.earlierAwards,
       ...(content.written && { written: content.written }),
       ...(content.scores && { scores: content.scores }),
+      ...(content.ordered && { order: content.fileIds }),
       files: content.files
         .map(({ id, slot, sha256: digest }) => ({ id, slot, sha256: digest }))
         .sort((one, two) => (one.id < two.id ? -1 : 1)),

@@ -1,4 +1,3 @@
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Candidate, Session } from "../../../schemas/session.ts";
 import {
   clock,
@@ -22,6 +21,7 @@ import { openSealedFile } from "../../nominations/open-sealed-file.ts";
 import { awardsOnList } from "../../nominations/past-awards.ts";
 import { pledgeFor } from "../../campaigns/pledged.ts";
 import type { World } from "../../world.ts";
+import { filesOfVersion } from "../../nominations/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
 
 type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
@@ -91,9 +91,7 @@ const dossierOf = async (
     nominations.find(nominationId),
   ]);
   if (dossier?.hash !== dossierHash) return { dossier: undefined, files: [], scores: undefined };
-  const files = all.filter(
-    (file): file is AcceptedFile => file.state === "accepted" && dossier.fileIds.includes(file.id),
-  );
+  const files = filesOfVersion(dossier, all);
   const scores = now?.dossierHash === dossierHash ? now.scoreSheet : undefined;
   return { dossier, files, scores: scores ?? (dossier.scores && { lines: dossier.scores }) };
 };

@@ -110,16 +110,16 @@ describe("an uploaded file", () => {
     expect([(await files()).length, await kinds()]).toEqual([1, ["file-accepted"]]);
   });
 
-  it("is another file when the same form is sent again with another one", async () => {
+  it("is a further page when the same form is sent again with another one", async () => {
     const { put, check, files } = await world();
-    put(keyOf("minutes"), "wrong.pdf");
-    put(keyOf("minutes"), "right.pdf", "v2");
+    put(keyOf("minutes"), "1.pdf");
+    put(keyOf("minutes"), "2.pdf", "v2");
     await check(event(keyOf("minutes")));
     await check(event(keyOf("minutes"), "v2"));
     const named = (await files()).map(({ name, removed }) => [name, removed]);
     expect(named).toEqual([
-      ["wrong.pdf", true],
-      ["right.pdf", false],
+      ["1.pdf", false],
+      ["2.pdf", false],
     ]);
   });
 

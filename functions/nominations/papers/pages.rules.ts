@@ -1,0 +1,118 @@
+import type { Slot } from "../../../schemas/catalogue/slots.ts";
+import {
+  type AcceptedFile,
+  type DossierFile,
+  maxFilesPerDocument,
+  maxFilesPerDossier,
+  mostEvidence,
+} from "../../../schemas/dossier.ts";
+import { currentFiles } from "../file-order.rules.ts";
+
+/** How many files one slot may hold. */
+export const maxFilesIn = (slot: Slot): number =>
+  slot === "evidence" ? mostEvidence : maxFilesPerDocument;
+
+const pagesOf = (files: readonly DossierFile[], slot: Slot): AcceptedFile[] =>
+  currentFiles(files).filter((file) => file.slot === slot);
+
+/** How many more files a slot takes, once those that `replaces` names are gone. */
+export const roomIn = (files: readonly DossierFile[], slot: Slot, replaces?: string): number => {
+  const pages = pagesOf(files, slot);
+  const leaving = pages.filter(({ id }) => replaces === "all" || replaces === id).length;
+  const free = Math.min(
+    maxFilesIn(slot) - pages.length,
+    maxFilesPerDossier - currentFiles(files).length,
+  );
+  return free + leaving;
+};
+
+/** The refusal reason for a file that would exceed a limit. */
+export const exceededLimit = (
+  files: readonly DossierFile[],
+  file: AcceptedFile,
+  replaces?: string,
+): "dossier-full" | "too-many-files" | undefined => {
+  const pages = pagesOf(files, file.slot);
+  if (pages.some((page) => isReplacedBy(page, file, replaces))) return undefined;
+  if (pages.length >= maxFilesIn(file.slot)) return "too-many-files";
+  return currentFiles(files).length >= maxFilesPerDossier ? "dossier-full" : undefined;
+};
+
+const sameBatch = (a: DossierFile, b: DossierFile): boolean =>
+  a.batch !== undefined && a.batch.formId === b.batch?.formId;
+
+/**
+ * An upload replaces a page only on request, with two exceptions that lose nothing: the same file
+ * sent again, and a generated document, which cannot be mixed with uploaded pages.
+ */
+const isReplacedBy = (page: AcceptedFile, file: AcceptedFile, replaces?: string): boolean =>
+  replaces === page.id ||
+  (replaces === "all" && !sameBatch(page, file)) ||
+  (page.sha256 === file.sha256 && page.name === file.name) ||
+  page.confirmed !== undefined;
+
+/**
+ * A new attempt clears the refusals of earlier ones. The refusal of one page stays while the other
+ * pages of its batch arrive, and so does that of a piece of evidence.
+ */
+const clearsRefusal = (file: DossierFile, older: DossierFile): boolean =>
+  older.state === "refused" &&
+  !older.removed &&
+  older.slot === file.slot &&
+  older.slot !== "evidence" &&
+  (!sameBatch(older, file) || older.batch?.index === file.batch?.index);
+
+/** Numbers pages from 1 and returns those whose record changes. */
+const renumber = (pages: readonly AcceptedFile[], added?: AcceptedFile): AcceptedFile[] =>
+  pages.flatMap((page, index) =>
+    page !== added && page.position === index + 1 ? [] : [{ ...page, position: index + 1 }],
+  );
+
+const insertionIndex = (
+  pages: readonly AcceptedFile[],
+  file: AcceptedFile,
+  replaces?: string,
+): number => {
+  const candidates = [
+    pages.findIndex(({ id }) => id === replaces),
+    replaces === "all" ? -1 : pages.findIndex((page) => isReplacedBy(page, file)),
+    pages.findIndex(
+      (page) => sameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0),
+    ),
+  ];
+  return candidates.find((index) => index >= 0) ?? pages.length;
+};
+
+/**
+ * The records to write when a checked file enters its slot. It becomes the last page, unless it
+ * replaces one or a later page of its batch was checked first. A refused file replaces no page.
+ */
+export const intoSlot = (
+  files: readonly DossierFile[],
+  file: DossierFile,
+  replaces?: string,
+): DossierFile[] => {
+  const cleared = files.filter((older) => clearsRefusal(file, older)).map(asRemoved);
+  if (file.state === "refused") return [...cleared, file];
+  const pages = pagesOf(files, file.slot);
+  const replaced = pages.filter((page) => isReplacedBy(page, file, replaces));
+  const ordered = pages
+    .toSpliced(insertionIndex(pages, file, replaces), 0, file)
+    .filter((page) => !replaced.includes(page));
+  return [...cleared, ...replaced.map(asRemoved), ...renumber(ordered, file)];
+};
+
+const asRemoved = (file: DossierFile): DossierFile => ({ ...file, removed: true });
+
+/** The records to write so that a file becomes page `to` (from 1); none if it is, or if there is no such page. */
+export const movePage = (
+  files: readonly DossierFile[],
+  file: DossierFile,
+  to: number,
+): AcceptedFile[] => {
+  const pages = pagesOf(files, file.slot);
+  const page = pages.find(({ id }) => id === file.id);
+  const occupant = pages[to - 1];
+  if (!page || !occupant || page === occupant) return [];
+  return renumber(pages.filter((other) => other !== page).toSpliced(to - 1, 0, page));
+};

@@ -1,0 +1,40 @@
+import { isSlot, type Slot } from "./catalogue/slots.ts";
+import { Id } from "./primitives.ts";
+
+/** What the object key of an upload to a dossier or list says. */
+export type UploadTarget = {
+  readonly nominationId: Id;
+  readonly slot: Slot;
+  readonly formId: Id;
+  /** The id of the file to replace, or `"all"`. Undefined adds the file. */
+  readonly replaces?: string | undefined;
+  /** Among files chosen together. Their checks may finish in any order. */
+  readonly index: number;
+};
+
+/** The key that an upload form signs. The page's script appends `/{index}` for each file. */
+export const uploadKey = ({
+  nominationId,
+  slot,
+  formId,
+  replaces,
+}: Omit<UploadTarget, "index">): string =>
+  `incoming/${nominationId}/${slot}/${formId}${replaces === undefined ? "" : `/replace/${replaces}`}`;
+
+const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+))?(?:\/(\d{1,3}))?$/;
+
+/** Undefined for a key that is not an upload to a dossier or list. */
+export const parseUploadKey = (key: string): UploadTarget | undefined => {
+  const [, nominationId = "", slot = "", formId = "", replaces, index = "0"] =
+    keyPattern.exec(key) ?? [];
+  if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
+    return undefined;
+  }
+  return {
+    nominationId,
+    slot,
+    formId,
+    replaces,
+    index: Number(index),
+  };
+};

@@ -1,0 +1,209 @@
+import { describe, expect, it } from "vitest";
+import {
+  currentFiles,
+  filesOfVersion,
+} from "../../../../functions/nominations/file-order.rules.ts";
+import {
+  dossierHash,
+  submission,
+} from "../../../../functions/nominations/submit/submission.rules.ts";
+import { checkFile } from "../../../../functions/uploads/check-file.ts";
+import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
+import { digest } from "../../../../functions/adapters/keys.ts";
+import { canonical } from "../../../../functions/frame/pure/audit-chain.ts";
+import { anAcceptedFile } from "../../../support/a-nomination.ts";
+import { anId } from "../../../support/a-session.ts";
+import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
+import { filesOnPaper, officerWorld } from "../../../support/officer-world.ts";
+import { makePng } from "../../adapters/inspection/make-pictures.ts";
+
+type Upload = {
+  readonly slot?: string;
+  readonly form?: number;
+  readonly suffix?: string;
+  readonly bytes?: Uint8Array;
+};
+
+const aDossier = async () => {
+  const routes = await officerRoutes();
+  const { nominations } = routes;
+  const store = filesOnPaper();
+  const check = checkFile({ ...officerWorld(), nominations, files: store, inspector: inspectFile });
+  let uploads = 0;
+  const upload = async (
+    name: string,
+    { slot = "minutes", form, suffix = "", bytes }: Upload = {},
+  ) => {
+    uploads += 1;
+    const key = `incoming/${id}/${slot}/${anId("f", form ?? 100 + uploads)}${suffix}`;
+    store.uploads.set(`${key} v${uploads}`, { name, bytes: bytes ?? makePng(uploads, 2) });
+    return (await check({ bucket: "uploads", key, versionId: `v${uploads}` })).outcome;
+  };
+  const pages = async () => currentFiles(await nominations.files(id));
+  const names = async () => (await pages()).map(({ name }) => name);
+  const withPages = async (...all: string[]) => {
+    for (const name of all) await upload(name);
+    return (await pages()).map((page) => page.id);
+  };
+  return { ...routes, upload, pages, names, withPages };
+};
+
+const notAPicture = Buffer.from("not a picture");
+
+describe("a document of several pages", () => {
+  it("keeps page one when page two arrives, and shows both as thumbnails", async () => {
+    const { withPages, names, ask } = await aDossier();
+    await withPages("b.png", "a.png");
+    expect(await names()).toEqual(["b.png", "a.png"]);
+    const page = await ask("files");
+    expect(page.text).toMatch(/Trang 1\/2.*b\.png.*Trang 2\/2.*a\.png/s);
+    expect(page.html.match(/<img src="data:image\/jpeg/g)).toHaveLength(2);
+  });
+
+  it("adds to a file that was stored without a position", async () => {
+    const { fill, upload, pages } = await aDossier();
+    await fill(id, "minutes");
+    await upload("2.png");
+    expect((await pages()).map(({ type }) => type)).toEqual(["pdf", "png"]);
+  });
+
+  it.each(["012", "021", "102", "120", "201", "210"])(
+    "orders files chosen together when checked as %s",
+    async (order) => {
+      const { upload, names } = await aDossier();
+      await upload("first.png");
+      for (const index of order.split(""))
+        await upload(`${index}.png`, { form: 1, suffix: `/${index}` });
+      expect(await names()).toEqual(["first.png", "0.png", "1.png", "2.png"]);
+    },
+  );
+
+  it("holds a file once when it is sent twice", async () => {
+    const { upload, names } = await aDossier();
+    const bytes = makePng(9, 9);
+    await upload("1.png", { bytes });
+    await upload("2.png");
+    await upload("1.png", { bytes });
+    expect(await names()).toEqual(["1.png", "2.png"]);
+  });
+
+  it("replaces one page in its position, but not by a refused file", async () => {
+    const { withPages, upload, names, ask } = await aDossier();
+    const [, second] = await withPages("1.png", "2.png", "3.png");
+    const suffix = `/replace/${second}`;
+    expect((await ask("files", { query: `replace=${second}` })).html).toContain(suffix);
+    expect(await upload("bad.png", { suffix, bytes: notAPicture })).toBe("refused");
+    expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
+    await upload("new.png", { suffix });
+    expect(await names()).toEqual(["1.png", "new.png", "3.png"]);
+  });
+
+  it("is replaced as a whole by all files of one batch", async () => {
+    const { withPages, upload, names } = await aDossier();
+    await withPages("1.png", "2.png", "3.png");
+    await upload("b.png", { form: 1, suffix: "/replace/all/1" });
+    await upload("a.png", { form: 1, suffix: "/replace/all/0" });
+    expect(await names()).toEqual(["a.png", "b.png"]);
+  });
+
+  it("offers replacing first, then adding, when it was returned", async () => {
+    const { withPages, nominations, read, ask } = await aDossier();
+    await withPages("1.png");
+    const before = await read();
+    const returnReasons = [{ slot: "minutes" as const, reason: "Thiếu chữ ký" }];
+    const after = {
+      ...before,
+      state: "returned" as const,
+      since: "2022-10-05T02:00:00.000Z",
+      returnReasons,
+    };
+    await nominations.save({ before, after, events: [] });
+    const { html } = await ask("files");
+    expect(html.match(/(?<=\/minutes\/f-\w{16})[^"\w][^"]*|(?<=\/minutes\/f-\w{16})"/g)).toEqual([
+      "/replace/all",
+      '"',
+    ]);
+  });
+
+  it("is not called complete while a page of the batch is refused or unchecked", async () => {
+    const { fill, upload, ask } = await aDossier();
+    await fill(id, "submission-letter", "achievement-report", "score-sheet", "tax-confirmation");
+    const query = "sent=minutes&had=0&look=1&count=3";
+    await upload("1.png", { form: 1, suffix: "/0" });
+    const checking = await ask("files", { query });
+    expect(checking.html).toContain("had=0&amp;look=2&amp;count=3");
+    expect(checking.text).not.toContain("Đã đủ giấy tờ");
+    await upload("2.png", { form: 1, suffix: "/1", bytes: notAPicture });
+    await upload("3.png", { form: 1, suffix: "/2" });
+    const checked = await ask("files", { query });
+    expect(checked.alerts.join()).toContain("2.png");
+    expect(checked.text).toContain("Còn 1 giấy tờ cần sửa");
+  });
+
+  it("moves a page once however often the form is sent, and ignores impossible positions", async () => {
+    const { withPages, names, ask, nominations } = await aDossier();
+    const [, , move = ""] = await withPages("1.png", "2.png", "3.png");
+    for (const to of ["2", "2", "0", "4", "1.5", "x"]) {
+      expect((await ask("files", { form: { move, to } })).status).toBe(303);
+    }
+    expect(await names()).toEqual(["1.png", "3.png", "2.png"]);
+    expect((await nominations.events(id)).filter(({ kind }) => kind === "file-moved")).toHaveLength(
+      1,
+    );
+  });
+
+  it("refuses the 21st file of a document and the 41st of a dossier, but still replaces", async () => {
+    const { upload, pages, ask } = await aDossier();
+    for (const slot of ["minutes", "score-sheet"]) {
+      for (let page = 1; page <= 20; page += 1) await upload(`${page}.png`, { slot });
+    }
+    expect(await upload("21.png")).toBe("refused");
+    expect(await upload("41.png", { slot: "evidence" })).toBe("refused");
+    expect((await ask("files")).alerts.join()).toMatch(/20 tệp cho một giấy.*Hồ sơ đã đủ 40 tệp/s);
+    expect(await upload("new.png", { suffix: `/replace/${(await pages())[0]!.id}` })).toBe(
+      "accepted",
+    );
+    expect(await pages()).toHaveLength(40);
+  });
+});
+
+describe("a submitted version", () => {
+  it("fixes the order of its pages, and its hash covers that order", async () => {
+    const { withPages, ask, read, nominations } = await aDossier();
+    const [first = "", second = ""] = await withPages("1.png", "2.png");
+    await ask("files", { form: { move: second, to: "1" } });
+    const at = "2022-10-03T03:00:00.000Z";
+    const { dossier } = submission(
+      {
+        nomination: await read(),
+        files: await nominations.files(id),
+        route: [],
+        stage: "province-review",
+        next: { holder: { organisationId: "lm-gia-lai", role: "desk" }, due: at },
+        actor: { kind: "system" },
+        at,
+      },
+      digest,
+    );
+    await ask("files", { form: { move: first, to: "1" } });
+    const files = filesOfVersion(dossier, await nominations.files(id));
+    expect(files.map(({ name }) => name)).toEqual(["2.png", "1.png"]);
+    expect(dossierHash({ ...dossier, files }, digest)).toBe(dossier.hash);
+    expect(dossierHash({ ...dossier, files, fileIds: [first, second] }, digest)).not.toBe(
+      dossier.hash,
+    );
+  });
+
+  it("keeps its hash when it was sealed without an order", () => {
+    const file = anAcceptedFile(id, "minutes");
+    const sealed = {
+      nominationId: id,
+      number: 1,
+      nomineeName: "HTX Pô Kô",
+      achievements: "Doanh thu tăng.",
+      earlierAwards: "",
+      files: [{ id: file.id, slot: file.slot, sha256: file.sha256 }],
+    };
+    expect(dossierHash({ ...sealed, fileIds: [file.id] }, digest)).toBe(digest(canonical(sealed)));
+  });
+});
