@@ -26,6 +26,7 @@ export const writeCorrection =
     const facts = {
       ...{ person: now.id, fromName: was.name, fromEmail: was.email },
       ...{ toName: now.name, email: now.email, reason },
+      ...(word.proposal && { proposal: word.proposal.id }),
     };
     const mails = recordCorrected(correction);
     return registry.keep({ people: [now] }, { kind: "corrected", facts, mails, ...word });

@@ -16,24 +16,32 @@ type Voices = {
   readonly administrators: readonly Holder[];
   /** Who is asked where nobody else is left: the chairman, the chair of the council. */
   readonly heads: readonly Holder[];
+  /** Every holder of a seat that decides or votes: a recent appointment to any of them disqualifies. */
+  readonly guarded: readonly Holder[];
 };
 
 /**
  * Who may agree that a seat changes hands which decides or votes: whoever leaves it, another holder, another
  * administrator, for votes also the desk. Never who proposed it or would get it, by whatever seat or second account; nor, for a
- * while, somebody whom the proposer brought in, or who brought in the proposer.
+ * while, somebody whom the proposer brought in, or who brought in the proposer, even if that person is the leaver.
  */
 export const mayAgree = (
   proposing: Proposing,
-  { holders, administrators, heads }: Voices,
+  { holders, administrators, heads, guarded }: Voices,
   today: LocalDate,
 ): Holder[] => {
-  const leaving = holders.filter(({ person }) => person.id === proposing.from);
-  const everybody = [...administrators, ...holders, ...heads];
+  const everybody = [...administrators, ...holders, ...guarded];
   const proposers = accountsOf(proposing.by, everybody);
-  const close = (voice: Holder) =>
-    broughtIn(voice, proposers, today) ||
-    proposers.some((proposer) => broughtIn(proposer, accountsOf(voice.person, everybody), today));
+  const proposerIds = [proposing.by.personId, ...proposers.map(({ person }) => person.id)];
+  const close = (voice: Holder) => {
+    const accounts = accountsOf(voice.person, everybody);
+    const voiceIds = accounts.map(({ person }) => person.id);
+    return (
+      accounts.some((account) => broughtIn(account, proposerIds, today)) ||
+      proposers.some((proposer) => broughtIn(proposer, voiceIds, today))
+    );
+  };
+  const leaving = holders.filter((voice) => voice.person.id === proposing.from && !close(voice));
   const apart = (voices: readonly Holder[]) =>
     onceEach(voices.filter((one) => isApart(one, proposing)));
   const others = [...holders, ...administrators].filter((voice) => !close(voice));
@@ -70,8 +78,8 @@ export const isSettingUp = (
       (role.givenBy?.includes(personId) === true && isNew(role, today)),
   );
 
-const broughtIn = ({ role }: Holder, by: readonly Holder[], today: LocalDate): boolean =>
-  by.some(({ person }) => role.givenBy?.includes(person.id) === true) && isNew(role, today);
+const broughtIn = ({ role }: Holder, byIds: readonly string[], today: LocalDate): boolean =>
+  byIds.some((id) => role.givenBy?.includes(id) === true) && isNew(role, today);
 
 const isNew = ({ from }: PersonRole, today: LocalDate): boolean =>
   Date.parse(today) - Date.parse(from) < seatRules.daysOfBeingNew * 86_400_000;

@@ -21,6 +21,7 @@ export const secondVoices =
         ? holding("administrator")
         : holding("administrator", "desk"),
       heads: holding("chairman", "council-chair"),
+      guarded: office.filter(({ role }) => isGuarded(role)),
     };
     return mayAgree(proposing, { holders, ...voices }, today);
   };

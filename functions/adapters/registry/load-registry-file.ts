@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import { Objection } from "../../../schemas/objection.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import { registryLayout, type RegistryFile } from "../../../schemas/registry-file.ts";
 import {
   Organisation,
@@ -11,7 +12,14 @@ import {
 } from "../../../schemas/registry.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
-import { awardSince, personSince, roleSince } from "../../registry/load/kept-changes.rules.ts";
+import {
+  awardSince,
+  decidingPersonSince,
+  personSince,
+  roleSince,
+} from "../../registry/load/kept-changes.rules.ts";
+import { decides } from "../../registry/seat-log.rules.ts";
+import { dayOf } from "../../frame/pure/dates.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { isListed } from "../../frame/pure/listed.ts";
 import type { Clock, Registry } from "../../world.ts";
@@ -48,7 +56,7 @@ export const keptWrites = (rows: Partial<RegistryFile>): Write[] =>
 export const loadingInto = (table: WorkTable, clock: Clock): Registry["load"] => {
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await seatLogEnd(table);
-    const file = await asChangedSince(table, loaded);
+    const file = await asChangedSince(table, loaded, dayOf(clock.now()));
     const otherwise = await relisted(table);
     const years = otherwise.length > 0 ? reportedYears(clock) : [];
     const writes = [...(await notKept(table, file)), ...(await awardsAnew(table, file, years))];
@@ -155,7 +163,11 @@ const relisted = async (table: WorkTable): Promise<Write[]> => {
 };
 
 /** A data file after what people changed since it was written. */
-const asChangedSince = async (table: WorkTable, file: RegistryFile): Promise<RegistryFile> => {
+const asChangedSince = async (
+  table: WorkTable,
+  file: RegistryFile,
+  today: LocalDate,
+): Promise<RegistryFile> => {
   const { people, roles, pastAwards } = file;
   if (people.length + roles.length + pastAwards.length === 0) return file;
   const [log, knownRoles, knownAwards] = await Promise.all([
@@ -169,9 +181,16 @@ const asChangedSince = async (table: WorkTable, file: RegistryFile): Promise<Reg
   };
   const roleBefore = before(knownRoles, keyOfRole);
   const awardBefore = before(knownAwards, keyOfAward);
+  const deciding = new Set(
+    roles
+      .filter(({ role, until = today }) => decides(role) && until >= today)
+      .map(({ personId }) => personId),
+  );
   return {
     ...file,
-    people: people.map((row) => personSince(row, log)),
+    people: people.map((row) =>
+      (deciding.has(row.id) ? decidingPersonSince : personSince)(row, log),
+    ),
     roles: roles.map((row) => roleSince(row, roleBefore(row), log)),
     pastAwards: pastAwards.map((row) => awardSince(row, awardBefore(row))),
   };

@@ -15,6 +15,7 @@ import { namedInLog } from "../propose-change.ts";
 import { regulationAgreed } from "../regulation.mails.ts";
 import { regulationFacts } from "../regulate/regulation.rules.ts";
 import { passkeysRemoved } from "../seat-changes.mails.ts";
+import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 
 /** What the second word on a proposal takes. */
 export type Answering = Pick<
@@ -43,7 +44,7 @@ const nextOf = ({ to }: SeatProposal): Person => ({
 
 /** Writes what a proposal comes to that was agreed to, with the answer. */
 export const carryOut = async (
-  world: Pick<World, "clock" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
+  world: Pick<World, "clock" | "mailer" | "passkeys" | "publicUrl" | "registry" | "seatChanges">,
   proposal: SeatProposal,
   link: Link,
   holding: SeatHolder | undefined,
@@ -76,7 +77,12 @@ export const carryOut = async (
     return endSeat(world)({ holding, until: proposal.ends, reason: proposal.reason, ...word });
   }
   const next = nextOf(proposal);
-  const givenBy = [proposal.by.personId, link.personId].filter((id) => id !== proposal.from);
+  await revokeForeignPasskeys(world, next, proposal.id);
+  // A leaver who only consents has not chosen the successor; a proposer always has.
+  const givenBy = [
+    proposal.by.personId,
+    ...(link.personId === proposal.from ? [] : [link.personId]),
+  ];
   const { signsAs, seat, reason } = proposal;
   if (!holding)
     return giveRoles(world)({ ...seat, roles: [seat.role], next, reason, givenBy, ...word });

@@ -2,6 +2,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { PastAward, Person, PersonRole } from "../../../schemas/registry.ts";
 import type { SeatEvent } from "../../../schemas/seat-change.ts";
 import { dayBefore, dayOf } from "../../frame/pure/dates.ts";
+import { seatsInLog } from "../seat-log.rules.ts";
 
 /**
  * A role as a data file says it, except that one which its holder passed on since has ended, whatever the
@@ -34,6 +35,21 @@ export const personSince = (
           : person,
       row,
     );
+
+/**
+ * Like `personSince`, for a person to whom the file gives a deciding seat. An address that was corrected before the
+ * person held such a seat was never approved for one, so the file's address applies.
+ */
+export const decidingPersonSince = (
+  row: Person,
+  log: readonly Pick<SeatEvent, "kind" | "facts">[],
+): Person => {
+  const corrected = personSince(row, log);
+  const heldSeatThere = seatsInLog(log).some(
+    ({ personId, email }) => personId === row.id && email === corrected.email,
+  );
+  return heldSeatThere ? corrected : { ...corrected, email: row.email };
+};
 
 /** An award as a data file says it, unless a decision that was issued here has said it since. */
 export const awardSince = (row: PastAward, before: PastAward | undefined): PastAward =>

@@ -66,9 +66,10 @@ describe("a seat that decides", () => {
     expect(await seats.holders("chairman")).toEqual([next]);
     expect(told("seat-changed")).toEqual(["chutich@vca.example", deputy.email]);
     expect(String((await seats.look("chu-tich")).body)).toContain("vai trò đã chuyển");
-    // Sent again, nothing more happens; and the chairman comes back the same way.
+    // Sent again, nothing more happens; and the chairman comes back the same way, 30 days later.
     await seats.answer("chu-tich", "agreed");
     expect(told("seat-changed")).toHaveLength(2);
+    world.setNow("2022-11-09T03:00:00.000Z");
     const back = { ...thief, from: next, name: "Nguyễn Văn Ký", email: "chutich@vca.example" };
     await seats.propose(admin, "chairman", back);
     await seats.answer(next, "agreed");

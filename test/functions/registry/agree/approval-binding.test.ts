@@ -6,6 +6,7 @@ import { showRegistry } from "../../../../functions/registry/show/show-registry.
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { actorIn } from "../../../../functions/frame/pure/permissions.ts";
 import { seatVisit, visitBy } from "../../../support/a-request.ts";
+import { anAuthenticator } from "../../../support/an-authenticator.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
 import { registryForms } from "../registry-forms.ts";
@@ -96,6 +97,30 @@ it("the approver is warned when the address is the proposer's own mailbox", asyn
   await forms.correct("admin", "hoa", alias);
   await forms.handOver("admin", "chairman", "chu-tich", alias);
   expect(await forms.page("chu-tich")).toContain("hộp thư của người đề nghị");
+});
+
+it("a passkey that was added at another address does not follow the person into a seat", async () => {
+  const addPasskey = async (name: string) => {
+    const made = anAuthenticator().makes("Y2hhbGxlbmdl");
+    expect(await world.passkeys.add({ personId: "hoa", name }, made, "Y2hhbGxlbmdl")).toBe(true);
+  };
+  await forms.correct("admin", "hoa", own);
+  await addPasskey("planted");
+  await forms.correct("admin", "hoa", hoa);
+  world.setNow("2022-10-11T03:00:00.000Z");
+  await addPasskey("her own");
+  await proposeHoa();
+  await forms.answer("chu-tich", "agreed");
+  expect(await forms.holders("chairman")).toEqual(["hoa"]);
+  expect((await world.passkeys.of("hoa")).map(({ name }) => name)).toEqual(["her own"]);
+});
+
+it("a registry file gives a deciding seat at the address that it names", async () => {
+  await forms.correct("admin", "hoa", own);
+  for (const from of ["2023-01-01", "2028-01-01"]) {
+    await forms.loadSeat("chairman", hoa, { from });
+    expect(await world.registry.person("hoa")).toEqual(hoa);
+  }
 });
 
 it("an ending shows the last day that its approval will record", async () => {
