@@ -10,7 +10,7 @@ import {
 import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
+import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -20,6 +20,7 @@ import { proposeChange } from "../propose-change.ts";
 import { isGuarded } from "../seat-log.rules.ts";
 import { needsSecondWord, secondVoices } from "../second-word.ts";
 import { EndRolePage } from "./end-role.page.tsx";
+import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { lackingAfter, readEnd, typedEnd } from "./end-role.rules.ts";
 
 /**
@@ -69,15 +70,22 @@ export const endRole =
       (one) => one.role === role && one.personId === typed.from && one.until !== undefined,
     );
     if (isOver && !holders.some((one) => one.person.id === typed.from)) return done;
-    if (shown.lacking === "administrator") return show(EndRolePage(shown), 409);
+    const refuseLast = () => show(EndRolePage({ ...shown, lacking: "administrator" }), 409);
+    if (shown.lacking === "administrator") return refuseLast();
     const read = readEnd(typed, holders, today);
     if (read.outcome === "incomplete")
       return show(EndRolePage({ ...shown, errors: read.errors }), 422);
 
     const { from, until, reason } = read;
+    const isLast = async () =>
+      role === "administrator" && endsLastAdministrator(world, { personId: from.person.id, until });
+    if (await isLast()) return refuseLast();
     if (!second) {
+      const precondition = async () => {
+        if (await isLast()) throw new StaleWrite("Another administrator's seat ended meanwhile");
+      };
       try {
-        await endSeat(world)({ holding: from, until, reason, actor: actorIn(by) });
+        await endSeat(world)({ holding: from, until, reason, actor: actorIn(by), precondition });
       } catch (error) {
         // It ends by then already.
         if (!(error instanceof IllegalMove)) throw error;

@@ -28,7 +28,7 @@ export const endRoleWords = catalogue({
     aloneNext: `Cần một người thứ hai đồng ý, mà ngoài ông/bà chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.daysOfBeingNew} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
     last: "Đây là quản trị cuối cùng",
     lastNext:
-      "Nếu thôi, không còn ai quản trị được hệ thống. Xin ghi thêm một quản trị, hoặc bàn giao.",
+      "Nếu thôi, sẽ không còn ai quản trị được hệ thống, tính cả những người đã có ngày thôi hoặc đang được đề nghị thôi. Xin ghi thêm một quản trị, hoặc bàn giao.",
     lackingTitle: "Sẽ thiếu người",
     lacking: {
       officer: "Không còn ai lập hồ sơ cho đơn vị này, cho đến khi ông/bà ghi thêm người.",
@@ -71,7 +71,8 @@ export const endRoleWords = catalogue({
     alone: "Nobody is left who could agree",
     aloneNext: `A second person has to agree, and nobody but you may yet. Whom you brought into a role may answer after ${seatRules.daysOfBeingNew} days; send it again then. Nothing has changed.`,
     last: "This is the last administrator",
-    lastNext: "Nobody could run the system afterwards. Record another administrator, or hand over.",
+    lastNext:
+      "Nobody could run the system afterwards, counting endings that are scheduled or await approval. Record another administrator, or hand over.",
     lackingTitle: "Somebody will be missing",
     lacking: {
       officer: "Nobody will nominate for this unit until you record somebody.",
