@@ -1,34 +1,37 @@
-const leftOut = "./functions/adapters/left-out.ts";
-
 /**
- * How a function becomes one file, the same on both hosts: plain esbuild options. ASCII output keeps
- * a bundle at one byte a character in memory; the module fields let unused parts of the SDK fall
- * away, which halves the size and the start of a function.
+ * Credential sources that the SDK loads on demand when the environment holds no keys. Both hosts
+ * always put keys there, and the Lambda runtime provides these packages. Bundling them adds 110 KB
+ * and about 15% to the load time of a page function.
  */
+const fallbackCredentialProviders = [
+  "@aws-sdk/credential-provider-http",
+  "@aws-sdk/credential-provider-ini",
+  "@aws-sdk/credential-provider-process",
+  "@aws-sdk/credential-provider-sso",
+  "@aws-sdk/credential-provider-web-identity",
+  "@smithy/credential-provider-imds",
+];
+
+/** The SDK's ES modules can be tree-shaken, which halves the size and load time of a function. */
+const mainFields = ["module", "main"];
+
+/** The esbuild options that turn a function into one file, on both hosts. */
 export const bundling = {
   bundle: true,
   platform: "node",
   target: "node24",
   format: "cjs",
-  mainFields: ["module", "main"],
-  // A bundle has one way out to modules, `require`: it is the one that a host can watch.
+  mainFields,
+  // Turns `import()` into `require`, which the embedded host can intercept.
   supported: { "dynamic-import": false },
   minify: true,
+  // V8 stores ASCII source at one byte per character.
   charset: "ascii",
   legalComments: "none",
   jsx: "automatic",
   jsxImportSource: "hono/jsx",
-  alias: {
-    "@aws-sdk/credential-provider-node": "./functions/adapters/own-credentials.ts",
-    "@peculiar/x509": leftOut,
-    "@smithy/core/event-streams": leftOut,
-    culori: leftOut,
-    "html-entities": leftOut,
-    "node-html-better-parser": leftOut,
-    // Without what draws codes as pictures.
-    qrcode: "./node_modules/qrcode/lib/core/qrcode.js",
-    zod: "./schemas/zod-on-demand.ts",
-    "zod/v4": "./node_modules/zod/v4/index.js",
-  },
+  external: fallbackCredentialProviders,
+  // The encoder alone. The package's main module also loads its image renderers, 39 KB more.
+  alias: { qrcode: "qrcode/lib/core/qrcode.js" },
   loader: { ".css": "text", ".ttf": "binary", ".woff2": "binary" },
 } as const;

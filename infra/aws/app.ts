@@ -1,13 +1,24 @@
 import { App, Validations } from "aws-cdk-lib";
 import { AwsSolutionsChecks } from "cdk-nag";
-import { fileURLToPath } from "node:url";
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import * as z from "zod";
+import { codeRoot, isPackaged } from "../installation.ts";
+import { buildLambdaBundles, prebuiltLambdasPath } from "./lambda-bundles.ts";
 import { checkSettings, givenSettings, sampleSettings } from "./settings.ts";
 import { addStacks } from "./stacks.ts";
 
-const app = new App();
+// The CDK reads cdk.json from the current folder only; an installation needs the same feature flags.
+const { context } = z
+  .object({ context: z.record(z.string(), z.unknown()) })
+  .parse(JSON.parse(readFileSync(join(codeRoot, "cdk.json"), "utf8")));
+
+const app = new App({ context });
 const given = givenSettings((name) => app.node.tryGetContext(name), process.env);
 const checked = checkSettings({ ...sampleSettings, ...given });
 if ("problems" in checked) throw new Error(checked.problems.join("; "));
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
-const root = fileURLToPath(new URL("../../", import.meta.url));
-addStacks(app, checked.settings, root, app.node.tryGetContext("first") !== "yes");
+
+const bundles = isPackaged ? join(codeRoot, prebuiltLambdasPath) : resolve(app.outdir, "bundles");
+if (!isPackaged) await buildLambdaBundles(bundles);
+addStacks(app, checked.settings, bundles, app.node.tryGetContext("first") !== "yes");

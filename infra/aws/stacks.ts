@@ -22,14 +22,14 @@ import type { Settings } from "./settings.ts";
  * Puts both stacks into an app. What does not stand yet is not protected: a first attempt that fails has to be
  * cleared away before the second.
  */
-export const addStacks = (app: App, settings: Settings, root: string, stands = true) => {
+export const addStacks = (app: App, settings: Settings, bundlesFolder: string, stands = true) => {
   const mail = new MailStack(app, "suy-ton-mail", {
     domain: settings.domain,
     description: "Suy Ton: the domain that mails come from",
   });
   const product = new SuyTonStack(app, "suy-ton", {
     settings,
-    root,
+    bundlesFolder,
     stands,
     description: "Suy Ton: award nominations of the Vietnam Cooperative Alliance",
     terminationProtection: stands,
@@ -41,8 +41,8 @@ export const addStacks = (app: App, settings: Settings, root: string, stands = t
 /** What one deployment is made from. */
 interface SuyTonStackProps extends StackProps {
   readonly settings: Settings;
-  /** The folder that the manifest's entries are in. */
-  readonly root: string;
+  /** Holds one folder of bundled code per function, named as in the manifest. */
+  readonly bundlesFolder: string;
   /** Whether there is something to protect. */
   readonly stands: boolean;
 }
@@ -52,7 +52,7 @@ class SuyTonStack extends Stack {
   constructor(
     scope: Construct,
     id: string,
-    { settings, root, stands, ...props }: SuyTonStackProps,
+    { settings, bundlesFolder, stands, ...props }: SuyTonStackProps,
   ) {
     super(scope, id, props);
     // CDK lets a function wait for its role by name as well as by use: that is harmless.
@@ -68,7 +68,7 @@ class SuyTonStack extends Stack {
 
     const functions = new ProductFunctions(this, "Functions", {
       manifest,
-      root,
+      bundlesFolder,
       places,
       settings: environmentOf({ tables, buckets, places, publicUrl, settings }),
     });

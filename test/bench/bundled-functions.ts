@@ -1,24 +1,15 @@
-import { build } from "esbuild";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { manifest } from "../../functions/manifest.ts";
-import { entryOf } from "../../infra/routes.ts";
-import { bundling } from "../../schemas/bundling.ts";
+import { buildLambdaBundles } from "../../infra/aws/lambda-bundles.ts";
 
-const root = join(import.meta.dirname, "../..");
-
-/** Bundles each function as it goes to the cloud, until they are disposed of: where each lies, by its name. */
+/** Bundles each function as it is deployed. Disposing of the result deletes the files. */
 export const bundledFunctions = async () => {
   const folder = mkdtempSync(join(tmpdir(), "bundles-"));
-  const made = join(folder, "made");
-  const entryPoints = Object.fromEntries(
-    Object.entries(manifest).map(([name, spec]) => [name, entryOf(root, folder, name, spec)]),
-  );
-  const mainFields = [...bundling.mainFields];
-  await build({ ...bundling, mainFields, entryPoints, outdir: made, absWorkingDir: root });
+  await buildLambdaBundles(folder);
   return {
-    files: Object.keys(manifest).map((name) => ({ name, path: join(made, `${name}.js`) })),
+    files: Object.keys(manifest).map((name) => ({ name, path: join(folder, name, "index.js") })),
     [Symbol.dispose]: () => {
       rmSync(folder, { recursive: true, force: true });
     },

@@ -51,12 +51,10 @@ const besideClient = async (
     const contents = `import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
       export const handler = () => new DynamoDBClient({});`;
     const stdin = { contents, resolveDir: import.meta.dirname };
-    const { mainFields, alias, ...rest } = bundling;
-    const options = { ...rest, mainFields: [...mainFields] };
     const smallest = manifest.ReadPages.routes["GET /{path+}"];
     await Promise.all([
-      build({ ...options, stdin, outfile: client }),
-      build({ ...options, alias, entryPoints: [smallest], absWorkingDir: root, outfile: least }),
+      build({ ...bundling, stdin, outfile: client }),
+      build({ ...bundling, entryPoints: [smallest], absWorkingDir: root, outfile: least }),
     ]);
     const beside = (path: string) => {
       const turns = Array.from({ length: loads }, () => [load(path), load(client)] as const);

@@ -1,8 +1,8 @@
 import { App, type Stack } from "aws-cdk-lib";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
+import { join } from "node:path";
+import { manifest } from "../../functions/manifest.ts";
 import { sampleSettings, type Settings } from "../../infra/aws/settings.ts";
 import { addStacks } from "../../infra/aws/stacks.ts";
 
@@ -42,22 +42,19 @@ type Options = {
 export const synthesised = ({ settings, stands, prepare }: Options = {}) => {
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-synth-"));
   try {
-    const root = join(folder, "root");
-    for (const { entry } of Object.values<FunctionSpec>(manifest)) {
-      if (entry === undefined) continue;
-      mkdirSync(dirname(join(root, entry)), { recursive: true });
-      writeFileSync(join(root, entry), "export const handler = () => undefined;\n");
+    const bundles = join(folder, "bundles");
+    for (const name of Object.keys(manifest)) {
+      mkdirSync(join(bundles, name), { recursive: true });
+      writeFileSync(join(bundles, name, "index.js"), "exports.handler = () => undefined;\n");
     }
-    writeFileSync(join(root, "package-lock.json"), "{}");
     const app = new App({
       outdir: join(folder, "out"),
       context: {
         ...cdk.context,
         "@aws-cdk/core:validateAgainstDefaultRules": false,
-        "aws:cdk:bundling-stacks": [],
       },
     });
-    const stacks = addStacks(app, { ...sampleSettings, ...settings }, root, stands);
+    const stacks = addStacks(app, { ...sampleSettings, ...settings }, bundles, stands);
     prepare?.(app, stacks.product);
     const assembly = app.synth();
     const templateOf = (stack: string) => assembly.getStackByName(stack).template as Template;

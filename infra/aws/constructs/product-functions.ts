@@ -1,21 +1,17 @@
 import { Duration } from "aws-cdk-lib";
 import { PolicyDocument, PolicyStatement, Role, ServicePrincipal } from "aws-cdk-lib/aws-iam";
-import { Architecture, Runtime, Tracing } from "aws-cdk-lib/aws-lambda";
 import {
-  Charset,
-  LogLevel,
-  NodejsFunction,
-  OutputFormat,
-  type BundlingOptions,
-} from "aws-cdk-lib/aws-lambda-nodejs";
+  Architecture,
+  Code,
+  Function as LambdaFunction,
+  Runtime,
+  Tracing,
+} from "aws-cdk-lib/aws-lambda";
 import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FunctionName, FunctionSpec, Grants } from "../../../functions/manifest.ts";
-import { bundling } from "../../../schemas/bundling.ts";
 import type { Env } from "../../../schemas/env.ts";
-import { entryOf } from "../../routes.ts";
 import { acknowledge, acknowledgeWildcards } from "../acknowledge.ts";
 import { keyStatementsFor, statementsFor } from "../grants.ts";
 import type { Places } from "../places.ts";
@@ -23,7 +19,8 @@ import type { Places } from "../places.ts";
 /** What every Lambda of the manifest is made from. */
 interface ProductFunctionsProps {
   readonly manifest: Readonly<Record<string, FunctionSpec>>;
-  readonly root: string;
+  /** Holds one folder of bundled code per function, named as in the manifest. */
+  readonly bundlesFolder: string;
   /** Every setting there is; each function is given those that it lists. */
   readonly settings: Env;
   readonly places: Places;
@@ -35,26 +32,20 @@ export class ProductFunctions extends Construct {
 
   constructor(scope: Construct, id: string, props: ProductFunctionsProps) {
     super(scope, id);
-    const { manifest, root, settings, places } = props;
+    const { manifest, bundlesFolder, settings, places } = props;
 
-    // Below the root, where CDK wants it. Functions are bundled as they are made, so it can go then.
-    const cache = join(root, "node_modules/.cache");
-    mkdirSync(cache, { recursive: true });
-    const written = mkdtempSync(join(cache, "entries-"));
     this.all = new Map(
       Object.entries(manifest).map(([name, spec]) => [
         name,
         new ProductFunction(this, name, {
           spec,
-          root,
-          entry: entryOf(root, written, name, spec),
+          bundleFolder: join(bundlesFolder, name),
           environment: Object.fromEntries(spec.env.map((key) => [key, settings[key]])),
           statements: statementsFor(spec.grants, places),
           keyStatements: keyStatementsFor(spec.grants, places),
         }),
       ]),
     );
-    rmSync(written, { recursive: true });
   }
 
   named(name: FunctionName): ProductFunction {
@@ -76,10 +67,8 @@ type KeyGrant = NonNullable<Grants["keys"]>[number];
 /** What makes one Lambda of the manifest. */
 interface ProductFunctionProps {
   readonly spec: FunctionSpec;
-  /** The folder that the manifest's files are in. */
-  readonly root: string;
-  /** The file to bundle. */
-  readonly entry: string;
+  /** The folder with the function's `index.js` and source map. */
+  readonly bundleFolder: string;
   readonly environment: Readonly<Record<string, string>>;
   /** What the manifest grants, as IAM. */
   readonly statements: readonly PolicyStatement[];
@@ -91,11 +80,11 @@ interface ProductFunctionProps {
 export class ProductFunction extends Construct {
   readonly spec: FunctionSpec;
   readonly role: Role;
-  readonly lambda: NodejsFunction;
+  readonly lambda: LambdaFunction;
 
   constructor(scope: Construct, id: string, props: ProductFunctionProps) {
     super(scope, id);
-    const { spec, root, entry, environment, statements, keyStatements } = props;
+    const { spec, bundleFolder, environment, statements, keyStatements } = props;
     this.spec = spec;
     const { timeout = 10, memory = 512 } = spec;
 
@@ -112,12 +101,10 @@ export class ProductFunction extends Construct {
     });
     for (const statement of keyStatements) this.role.addToPolicy(statement);
 
-    this.lambda = new NodejsFunction(this, "Function", {
+    this.lambda = new LambdaFunction(this, "Function", {
       description: `Suy Ton: ${id}`,
-      entry,
-      projectRoot: root,
-      depsLockFilePath: join(root, "package-lock.json"),
-      bundling: bundlingOptions,
+      code: Code.fromAsset(bundleFolder),
+      handler: "index.handler",
       runtime: Runtime.NODEJS_24_X,
       architecture: Architecture.ARM_64,
       timeout: Duration.seconds(timeout),
@@ -149,45 +136,3 @@ const toWriteItsLog = (log: LogGroup) =>
     actions: ["logs:CreateLogStream", "logs:PutLogEvents"],
     resources: [log.logGroupArn],
   });
-
-const {
-  bundle: _alwaysByCdk,
-  platform: _alwaysNode,
-  target,
-  format,
-  mainFields,
-  supported,
-  minify,
-  charset,
-  legalComments,
-  jsx,
-  jsxImportSource,
-  alias,
-  loader,
-  ...unknown
-} = bundling;
-
-// An option that CDK is not told about would make another bundle here than on the embedded host.
-unknown satisfies Record<string, never>;
-
-/** The options of the embedded host in the words of CDK; nothing is left out of a bundle. */
-const bundlingOptions: BundlingOptions = {
-  target,
-  format: { cjs: OutputFormat.CJS }[format],
-  mainFields: [...mainFields],
-  minify,
-  charset: { ascii: Charset.ASCII }[charset],
-  loader,
-  esbuildArgs: {
-    "--legal-comments": legalComments,
-    "--jsx": jsx,
-    "--jsx-import-source": jsxImportSource,
-    ...Object.fromEntries(Object.entries(alias).map(([name, path]) => [`--alias:${name}`, path])),
-    ...Object.fromEntries(
-      Object.entries(supported).map(([feature, is]) => [`--supported:${feature}`, String(is)]),
-    ),
-  },
-  logLevel: LogLevel.WARNING,
-  bundleAwsSDK: true,
-  externalModules: [],
-};

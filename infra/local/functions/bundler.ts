@@ -7,14 +7,16 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import { bundling } from "../../../schemas/bundling.ts";
+import { isPackaged } from "../../installation.ts";
 import { entryOf } from "../../routes.ts";
 import { bundleFolder } from "./bundle-folder.ts";
+import { prebuiltBundle } from "./prebuilt-bundle.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 
 /** All functions of a host in one file, made once for as long as their sources stay the same. */
 export type Bundle = {
-  /** Where it lies, and nothing of any other sources. */
+  /** Where V8's code cache for this bundle is stored. */
   readonly folder: string;
   /** What it says, when it is there. It exports a function for each name, which gives the handler. */
   readonly text: () => Promise<string>;
@@ -27,9 +29,11 @@ const nearClient = "infra/local/emulators/dynamodb/near-client.ts";
 /**
  * Begins to bundle what no earlier host on these sources has. On AWS each function is a bundle of its own; here
  * they share one, since what they have in common is then bundled, compiled and kept in memory once. Functions that
- * have the database beside them get its client in place of the SDK's.
+ * have the database beside them get its client in place of the SDK's. An installed package has no sources and
+ * uses the bundle that it ships.
  */
 export const bundleOf = (root: string, functions: Functions, besideDatabase = false): Bundle => {
+  if (isPackaged) return prebuiltBundle(besideDatabase);
   const aliases = besideDatabase ? nearAliases : [];
   const folder = bundleFolder(root, functions, aliases);
   const path = join(folder, "functions.js");
@@ -67,8 +71,6 @@ const nearAliases = ["client-dynamodb", "lib-dynamodb"].map(
   (name) => `--alias:@aws-sdk/${name}=./${nearClient}`,
 );
 
-const program = createRequire(import.meta.url).resolve("esbuild/bin/esbuild");
-
 /**
  * Bundles in a process that ends with its work. The file is there whole or not at all: it is written elsewhere
  * and moved.
@@ -82,6 +84,7 @@ const bundled = (root: string, functions: Functions, aliases: readonly string[],
   });
   writeFileSync(entry, handlers.join("\n"));
   const given = [entry, ...flags, ...aliases, `--outfile=${draft}`, "--log-level=error"];
+  const program = createRequire(import.meta.url).resolve("esbuild/bin/esbuild");
   const child = spawn(program, given, { cwd: root, stdio: ["ignore", "ignore", "pipe"] });
   const run = async () => {
     try {
@@ -100,6 +103,7 @@ const flags = Object.entries(bundling).flatMap(([option, value]) => {
   const name = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   if (value === true) return [name];
   if (typeof value === "string") return [`${name}=${value}`];
+  if (option === "external") return bundling.external.map((module) => `${name}:${module}`);
   if (Array.isArray(value)) return [`${name}=${value.join(",")}`];
   return Object.entries(value).map(([key, set]) => `${name}:${key}=${String(set)}`);
 });
