@@ -1,5 +1,6 @@
-import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
+import { commandLine, scriptPath } from "../installation.ts";
+import { runChild } from "../signals.ts";
 import { findIdentity } from "./find-identity.ts";
 import { lookAhead, type ToDo } from "./look-ahead.ts";
 import { checkSettings, givenSettings, type Settings } from "./settings.ts";
@@ -18,28 +19,44 @@ const stop = (...lines: readonly string[]): never => {
   process.exit(1);
 };
 
-const { values } = parseArgs({
-  options: { context: { type: "string", short: "c", multiple: true, default: [] } },
-});
-const context = new Map(
-  values.context.map((pair): [string, string] => {
-    const at = pair.indexOf("=");
-    return [pair.slice(0, at), pair.slice(at + 1)];
-  }),
-);
+/** The settings that are given as `-c name=value`. */
+const parseContext = (): ReadonlyMap<string, string> => {
+  try {
+    const { values } = parseArgs({
+      options: { context: { type: "string", short: "c", multiple: true, default: [] } },
+    });
+    return new Map(
+      values.context.map((pair): [string, string] => {
+        const [name = "", ...value] = pair.split("=");
+        return [name, value.join("=")];
+      }),
+    );
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return stop(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
+  }
+};
+const context = parseContext();
+
+/** Given to the CDK explicitly, because the folder of an installation has no cdk.json. */
+const appCommand = `"${process.execPath}" "${scriptPath("infra/aws/app")}"`;
 
 const written = ({ what, command }: ToDo): string[] => [
   `- ${what}`,
   ...(command === undefined ? [] : [`  ${command}`]),
 ];
 
-const deploy = (stack: string, settings: Settings, more: Readonly<Record<string, string>> = {}) => {
+const deploy = async (
+  stack: string,
+  settings: Settings,
+  more: Readonly<Record<string, string>> = {},
+) => {
   const pairs = Object.entries({ ...settings, ...more }).flatMap(([name, value]) => [
-    ...["-c", `${name}=${value}`],
+    "-c",
+    `${name}=${value}`,
   ]);
-  const { status } = spawnSync("cdk", ["deploy", stack, "--exclusively", ...pairs], {
-    stdio: "inherit",
-  });
+  const args = ["deploy", stack, "--exclusively", "--app", appCommand, ...pairs];
+  const status = await runChild("cdk", args);
   if (status !== 0) {
     stop(`Cannot deploy: ${stack} was not made; see above, then run this again.`);
   }
@@ -58,12 +75,12 @@ const settings =
     : stop(
         "Cannot deploy yet. Do this, then run it again:",
         ...("problems" in checked ? checked.problems : []).map(
-          (one) => `- ${one}: give it as -c name=value after "npm run deploy --".`,
+          (one) => `- ${one}: give it as -c name=value after "${commandLine("deploy")}".`,
         ),
         ...blocking.flatMap(written),
       );
 
-deploy("suy-ton-mail", settings);
+await deploy("suy-ton-mail", settings);
 const identity = await findIdentity(settings.domain);
 if (identity?.maySend !== true) {
   stop(
@@ -72,5 +89,5 @@ if (identity?.maySend !== true) {
   );
 }
 // What failed at the first attempt must go away again; only what stands is protected.
-if (!stands) deploy("suy-ton", settings, { first: "yes" });
-deploy("suy-ton", settings);
+if (!stands) await deploy("suy-ton", settings, { first: "yes" });
+await deploy("suy-ton", settings);

@@ -1,7 +1,8 @@
+import { commandLine } from "../installation.ts";
 import { makeBackup } from "./backup/make-backup.ts";
 import { reasonOf } from "./reason-of.ts";
 
-const usage = `usage: npm run backup -- <new folder>
+const usage = `usage: ${commandLine("backup")} <new folder>
 Copies everything in DATA_DIR, keys included, also while the system runs.`;
 
 const [into, ...more] = process.argv.slice(2);

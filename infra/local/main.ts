@@ -1,8 +1,9 @@
 import { enableCompileCache } from "node:module";
 import { join } from "node:path";
+import { codeRoot, isPackaged } from "../installation.ts";
 
-// Must come before the rest is imported: types are then stripped, and code compiled, only once.
-enableCompileCache(join(import.meta.dirname, "../../node_modules/.cache/node"));
+// Must precede the other imports, so that their types are stripped and their code compiled once.
+if (!isPackaged) enableCompileCache(join(codeRoot, "node_modules/.cache/node"));
 
 const { runHost } = await import("./run-host.ts");
 await runHost();

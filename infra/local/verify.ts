@@ -1,9 +1,11 @@
 import { VerifyRecordOutput } from "../../schemas/verification.ts";
+import { commandLine } from "../installation.ts";
+import { exitOnSignal } from "../signals.ts";
 import { FolderInUse } from "./data-folder.ts";
 import { askHost, startQuietHost } from "./quiet-host.ts";
 import { reasonOf } from "./reason-of.ts";
 
-const usage = `usage: npm run verify -- <number of a decision, id of a nomination, a session or a decision, or: seal, seats>
+const usage = `usage: ${commandLine("verify")} <number of a decision, id of a nomination, a session or a decision, or: seal, seats>
 Proves a record from what is stored in DATA_DIR, without asking anyone.
 Ends with 0 when everything fits, 1 when something differs, 2 when nothing could be verified.`;
 
@@ -62,6 +64,7 @@ if (asked === undefined || more.length > 0) {
   console.error(usage);
   process.exitCode = 2;
 } else {
+  exitOnSignal();
   try {
     const { lines, status } = reportOf(asked, VerifyRecordOutput.parse(await verify(asked)));
     console.log(lines.join("\n"));

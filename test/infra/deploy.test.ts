@@ -1,82 +1,23 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import {
+  account,
+  aReadyAccount,
+  requiredSettings,
+  startFakeAccount,
+  type AccountState,
+} from "./fake-account.ts";
 
 const root = new URL("../../", import.meta.url).pathname;
-const account = "123456789012";
-const ready = [
-  ...["-c", "domain=suyton.example", "-c", "mailFrom=Suy Tôn <a@suyton.example>"],
-  ...["-c", "helpLine=024 1234 5678", "-c", "alarmEmail=a@b.example"],
-];
 
-/** An account as AWS tells of it; each test changes what it is about. */
-const aReadyAccount = () => ({
-  arn: `arn:aws:iam::${account}:user/lan`,
-  mayAssume: true,
-  stacks: { CDKToolkit: "CREATE_COMPLETE" } as Record<string, string>,
-  isProtected: false,
-  copies: 1000,
-  production: true,
-  identity: undefined as undefined | { verified: boolean },
-});
-
-let aws: ReturnType<typeof aReadyAccount>;
-let server: ReturnType<typeof createServer>;
+let aws: AccountState;
+let server: Awaited<ReturnType<typeof startFakeAccount>>;
 let folder: string;
-
-const xml = (action: string, result: string) =>
-  `<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`;
-const refused = (code: string, message: string) =>
-  [
-    400,
-    `<ErrorResponse><Error><Code>${code}</Code><Message>${message}</Message></Error></ErrorResponse>`,
-  ] as const;
-
-const stackOf = (name: string) => {
-  const status = aws.stacks[name];
-  if (status === undefined)
-    return refused("ValidationError", `Stack with id ${name} does not exist`);
-  const output =
-    "<member><OutputKey>BootstrapVersion</OutputKey><OutputValue>29</OutputValue></member>";
-  const facts = `<StackName>${name}</StackName><StackStatus>${status}</StackStatus><EnableTerminationProtection>${aws.isProtected}</EnableTerminationProtection><Outputs>${output}</Outputs>`;
-  return [200, xml("DescribeStacks", `<Stacks><member>${facts}</member></Stacks>`)] as const;
-};
-
-const answer = (path: string, form: URLSearchParams): readonly [number, string] => {
-  switch (form.get("Action") ?? path) {
-    case "GetCallerIdentity":
-      return [200, xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${account}</Account>`)];
-    case "AssumeRole":
-      return aws.mayAssume ? [200, xml("AssumeRole", "")] : refused("AccessDenied", "not allowed");
-    case "DescribeStacks":
-      return stackOf(form.get("StackName") ?? "");
-    case "/2016-08-19/account-settings":
-      return [200, JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.copies } })];
-    case "/v2/email/account":
-      return [
-        200,
-        JSON.stringify({ ProductionAccessEnabled: aws.production, SendingEnabled: true }),
-      ];
-    case "/v2/email/identities/suyton.example":
-      return aws.identity
-        ? [
-            200,
-            JSON.stringify({
-              VerifiedForSendingStatus: aws.identity.verified,
-              DkimAttributes: { Tokens: ["one", "two", "three"] },
-            }),
-          ]
-        : [404, JSON.stringify({ message: "no such identity" })];
-    default:
-      return [500, ""];
-  }
-};
 
 beforeEach(async () => {
   aws = aReadyAccount();
@@ -86,31 +27,19 @@ beforeEach(async () => {
   writeFileSync(join(folder, "cdk"), cdk);
   chmodSync(join(folder, "cdk"), 0o755);
   writeFileSync(join(folder, "asked"), "");
-  server = createServer((request, response) => {
-    void text(request).then((body) => {
-      const [status, said] = answer(request.url ?? "", new URLSearchParams(body));
-      const isMissing = status === 404 && { "x-amzn-errortype": "NotFoundException" };
-      response.writeHead(status, { ...isMissing }).end(said);
-    });
-  });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
+  server = await startFakeAccount(() => aws);
 });
 afterEach(() => {
-  server.close();
-  server.closeAllConnections();
+  server[Symbol.dispose]();
   rmSync(folder, { recursive: true });
 });
 
 const deploy = async (given: readonly string[], environment: Record<string, string> = {}) => {
-  const { port } = server.address() as AddressInfo;
   const child = spawn(process.execPath, ["infra/aws/deploy.ts", ...given], {
     cwd: root,
     env: {
       ...{ PATH: [folder, process.env["PATH"]].join(delimiter), HOME: folder },
-      ...{ AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_REGION: "ap-southeast-1" },
-      ...{ AWS_ACCESS_KEY_ID: "AKIATEST", AWS_SECRET_ACCESS_KEY: "secret" },
-      ...{ AWS_EC2_METADATA_DISABLED: "true", AWS_MAX_ATTEMPTS: "1" },
+      ...server.env,
       ...environment,
     },
   });
@@ -140,15 +69,21 @@ describe("a deployment", () => {
 
   it("says that nobody is known and no region chosen, before anything else can be seen", async () => {
     const unknown = { AWS_ACCESS_KEY_ID: "", AWS_SECRET_ACCESS_KEY: "", AWS_REGION: "" };
-    const { status, said, made } = await deploy(ready, unknown);
+    const { status, said, made } = await deploy(requiredSettings, unknown);
     expect([status, made]).toEqual([1, [""]]);
     expect(said).toContain("AWS does not know who deploys");
     expect(said).toContain("export AWS_REGION=");
   });
 
+  it("refuses an unknown option in one line", async () => {
+    const { status, said, made } = await deploy(["--domain=suyton.example"]);
+    expect([status, made]).toEqual([1, [""]]);
+    expect(said).toMatch(/^suy-ton: Unknown option '--domain'.*usage: npm run deploy.*\n$/u);
+  });
+
   it("names the right that is missing, and how this very user gets it", async () => {
     aws.mayAssume = false;
-    const { status, said } = await deploy(ready);
+    const { status, said } = await deploy(requiredSettings);
     expect(status).toBe(1);
     expect(said).toContain("aws iam put-user-policy --user-name lan");
     expect(said).toContain(`"Resource":"arn:aws:iam::${account}:role/cdk-*"`);
@@ -157,7 +92,7 @@ describe("a deployment", () => {
   it("makes the domain of the mails first, and waits for its records", async () => {
     aws.stacks["suy-ton-mail"] = "CREATE_COMPLETE";
     aws.identity = { verified: false };
-    const { status, said, made } = await deploy(ready);
+    const { status, said, made } = await deploy(requiredSettings);
     expect([status, made]).toEqual([1, ["suy-ton-mail"]]);
     expect(said).toContain("two._domainkey.suyton.example CNAME two.dkim.amazonses.com");
   });
@@ -166,10 +101,10 @@ describe("a deployment", () => {
     aws.stacks = { ...aws.stacks, "suy-ton-mail": "CREATE_COMPLETE" };
     aws.identity = { verified: true };
     const first = ["suy-ton-mail", "suy-ton first=yes", "suy-ton"];
-    expect(await deploy(ready)).toEqual({ status: 0, said: "", made: first });
+    expect(await deploy(requiredSettings)).toEqual({ status: 0, said: "", made: first });
     aws.stacks["suy-ton"] = "ROLLBACK_COMPLETE";
-    expect((await deploy(ready)).made.slice(3)).toEqual(first);
+    expect((await deploy(requiredSettings)).made.slice(3)).toEqual(first);
     aws.stacks["suy-ton"] = "UPDATE_COMPLETE";
-    expect((await deploy(ready)).made.slice(6)).toEqual(["suy-ton-mail", "suy-ton"]);
+    expect((await deploy(requiredSettings)).made.slice(6)).toEqual(["suy-ton-mail", "suy-ton"]);
   });
 });

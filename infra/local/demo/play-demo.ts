@@ -1,5 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { workFolder } from "../../installation.ts";
+import { exitOnSignal } from "../../signals.ts";
 import { startHost } from "../host.ts";
 import { reasonOf } from "../reason-of.ts";
 import { cast } from "./cast.ts";
@@ -10,12 +12,10 @@ import { stage, type PlayedScene } from "./play.ts";
 import { begin, finish, prompterIn } from "./plays.ts";
 import { loadBase, loadDemo } from "./start-demo.ts";
 
-const root = join(import.meta.dirname, "../../..");
-
 /** Plays the season in a data folder of its own; 0 when exactly the three of the source are honoured. */
 const playDemo = async (): Promise<number> => {
-  const out = join(root, "out/demo");
-  const dataDir = process.env["DATA_DIR"] ?? join(root, ".local/demo");
+  const out = join(workFolder, "out/demo");
+  const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/demo");
   mkdirSync(out, { recursive: true });
   const host = await startHost({
     dataDir,
@@ -66,6 +66,7 @@ const account = (honoured: readonly string[], out: string, number: string): numb
   return exact ? 0 : 1;
 };
 
+exitOnSignal();
 try {
   process.exitCode = await playDemo();
 } catch (error) {

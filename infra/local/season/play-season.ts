@@ -1,11 +1,10 @@
 import { join } from "node:path";
 import { grantedFigures } from "../../../schemas/catalogue/granted-figures.ts";
+import { workFolder } from "../../installation.ts";
 import { reasonOf } from "../reason-of.ts";
 import { awardTable, scaled, slipsIn } from "./award-table.ts";
 import { emptySeasonFolder, readAsked, type SeasonName } from "./read-asked.ts";
 import { type CountName, countNames, runSeason, type SeasonAccount } from "./run-season.ts";
-
-const root = join(import.meta.dirname, "../../..");
 
 /** The year under which the catalogue has the figures of a season. */
 const yearOf = { "2021-H1": 2021 } as const satisfies Readonly<Record<SeasonName, number>>;
@@ -26,12 +25,12 @@ const playSeason = async (): Promise<number> => {
       left.abort();
     });
   }
-  const dataDir = process.env["DATA_DIR"] ?? join(root, ".local/season");
+  const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/season");
   emptySeasonFolder(dataDir, season);
   // Machines read the one object on the standard output; people may watch beside it.
   const say = json ? console.error : console.log;
   say(`Season ${season}, ${scale} times, in ${dataDir}`);
-  const out = join(root, "out/season");
+  const out = join(workFolder, "out/season");
   const account = await runSeason({
     ...{ figures: scaled(source.granted, scale), dataDir, out, left: left.signal },
     ready: (url) => {

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { commandLine } from "../../installation.ts";
 import { takeDataFolder } from "../data-folder.ts";
 import { StartFailure } from "../reason-of.ts";
 /** The seasons that can be played, as they are asked for. */
@@ -19,7 +20,7 @@ type Asked =
 /** How often a season may be multiplied: a table of a data folder holds no more in reasonable time. */
 const largestScale = 20;
 
-const usage = `npm run season -- ${seasonNames.join("|")} [--scale N] [--json]`;
+const usage = `${commandLine("season")} ${seasonNames.join("|")} [--scale N] [--json]`;
 const refused = (why: string): Asked => ({ outcome: "refused", why: `${why}; usage: ${usage}` });
 
 /** Reads the words after the command; a fraction plays part of a season. */

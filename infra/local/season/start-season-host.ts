@@ -1,8 +1,8 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import * as z from "zod";
+import { scriptPath } from "../../installation.ts";
 import { StartFailure } from "../reason-of.ts";
 
 /** A host in a process of its own, on which a season is played. */
@@ -27,7 +27,7 @@ export const startSeasonHost = async ({
   clockStart,
 }: SeasonHostOptions): Promise<SeasonHost> => {
   const child = fork(
-    join(import.meta.dirname, "season-host.ts"),
+    scriptPath("infra/local/season/season-host"),
     [dataDir, clockStart],
     // In a group of its own: Ctrl-C reaches the player, who stops the host when the play is left.
     { execArgv: memory, detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] },

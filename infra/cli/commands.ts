@@ -1,0 +1,114 @@
+/** A subcommand of `suy-ton`. Each does what the npm script of the same name does. */
+export type Command = {
+  readonly name: string;
+  /** Relative to the code root, without extension. */
+  readonly script: string;
+  /** The options that the npm script gives to Node. */
+  readonly nodeOptions: readonly string[];
+  /** The arguments as the help shows them; empty if the command takes none. */
+  readonly synopsis: string;
+  readonly summary: string;
+  readonly details: string;
+};
+
+const noExperimentalWarning = "--disable-warning=ExperimentalWarning";
+
+/** Every subcommand, in the order of the help. */
+export const commands: readonly Command[] = [
+  {
+    name: "start",
+    script: "infra/local/main",
+    nodeOptions: [noExperimentalWarning, "--max-old-space-size=192", "--max-semi-space-size=4"],
+    synopsis: "",
+    summary: "Start the product on this computer (the default)",
+    details: `Prints "ready" and its address, then runs until it is stopped with Ctrl-C.
+
+Variables:
+  PORT         port to listen on (default 3000; 0 picks a free one)
+  DATA_DIR     data folder (default .local)
+  DEMO         0 starts without the invented people and nominations
+  ADMIN_EMAIL  the first administrator
+  HELP_LINE    the phone number on every page and email
+  SEAL_DIR     folder with the organisation's own seal and signing key`,
+  },
+  {
+    name: "demo",
+    script: "infra/local/demo/play-demo",
+    nodeOptions: [],
+    synopsis: "",
+    summary: "Play a sample year, from nominations to the signed decision",
+    details: `Writes the decision, the other documents and a timeline to out/demo.
+
+Variables:
+  DATA_DIR  data folder (default .local/demo)
+  PORT      port to listen on (default: a free one)`,
+  },
+  {
+    name: "verify",
+    script: "infra/local/verify",
+    nodeOptions: [],
+    synopsis: "<record>",
+    summary: "Check a stored record against its hashes and signatures",
+    details: `<record> is a decision number such as 01/2022; the id of a nomination, a session or a
+decision; "seal"; or "seats".
+Exits with 0 if everything fits, 1 if something differs, 2 if nothing could be verified.
+
+Variables:
+  DATA_DIR  data folder (default .local)`,
+  },
+  {
+    name: "backup",
+    script: "infra/local/backup",
+    nodeOptions: [noExperimentalWarning],
+    synopsis: "<new folder>",
+    summary: "Copy the data folder, also while the product runs",
+    details: `The copy includes the keys: store it where nobody else can read it.
+
+Variables:
+  DATA_DIR  data folder to copy (default .local)`,
+  },
+  {
+    name: "restore",
+    script: "infra/local/restore",
+    nodeOptions: [noExperimentalWarning],
+    synopsis: "<backup folder> [replace]",
+    summary: "Put a backup into the data folder",
+    details: `Stop the product first. Existing data is moved aside, and only if "replace" is given.
+
+Variables:
+  DATA_DIR  data folder to restore into (default .local)`,
+  },
+  {
+    name: "season",
+    script: "infra/local/season/play-season",
+    nodeOptions: [],
+    synopsis: "2021-H1 [--scale N] [--json]",
+    summary: "Play a national half-year and compare it with the published figures",
+    details: `Writes the decisions and a report to out/season.
+
+Options:
+  --scale N  multiply the number of nominations (above 0, at most 20; default 1)
+  --json     print the result as one JSON object
+
+Variables:
+  DATA_DIR  data folder, emptied before each season (default .local/season)`,
+  },
+  {
+    name: "deploy",
+    script: "infra/aws/deploy",
+    nodeOptions: [],
+    synopsis: "-c name=value ...",
+    summary: "Deploy to the AWS account of the current credentials",
+    details: `Checks the account first and lists all that is missing. Writes templates to cdk.out.
+
+Settings, as -c name=value or as variables:
+  domain      DOMAIN       domain that emails come from
+  mailFrom    MAIL_FROM    sender, as "Name <address>"
+  helpLine    HELP_LINE    the phone number on every page and email
+  alarmEmail  ALARM_EMAIL  recipient of alarms
+  adminEmail  ADMIN_EMAIL  the first administrator (optional)
+  publicUrl   PUBLIC_URL   https address of the pages (optional)
+  sealMode    SEAL_MODE    mock or configured (optional)
+  tsaUrl      TSA_URL      RFC 3161 timestamp authority (optional)`,
+  },
+];

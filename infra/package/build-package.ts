@@ -1,0 +1,64 @@
+import { execFile } from "node:child_process";
+import { chmod, cp, glob, mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { promisify } from "node:util";
+import * as z from "zod";
+import { manifest } from "../../functions/manifest.ts";
+import { buildLambdaBundles, prebuiltLambdasPath } from "../aws/lambda-bundles.ts";
+import { codeRoot } from "../installation.ts";
+import { bundleOf } from "../local/functions/bundler.ts";
+import { prebuiltBundlePath } from "../local/functions/prebuilt-bundle.ts";
+
+/**
+ * Builds what the package ships, replacing the folder's contents. Node does not run TypeScript
+ * under `node_modules`, so both hosts are compiled and the functions are bundled in advance.
+ */
+export const buildPackage = async (dist: string): Promise<void> => {
+  await rm(dist, { recursive: true, force: true });
+  await mkdir(dist, { recursive: true });
+  // First, because esbuild reads the package.json above its entry files.
+  await writePackageJson(dist);
+  await Promise.all([
+    compileHosts(dist),
+    copyDataFiles(dist),
+    writeEmbeddedBundle(dist, true),
+    writeEmbeddedBundle(dist, false),
+    buildLambdaBundles(join(dist, prebuiltLambdasPath)),
+  ]);
+};
+
+/** Compiles file by file, so that paths relative to a module stay valid. */
+const compileHosts = async (dist: string) => {
+  const tsc = join(codeRoot, "node_modules/typescript-native/bin/tsc");
+  const args = [tsc, "--project", import.meta.dirname, "--outDir", dist];
+  await promisify(execFile)(process.execPath, args);
+  await chmod(join(dist, "infra/cli/suy-ton.js"), 0o755);
+};
+
+/** Copies what the hosts read at run time, and the notices of the fonts in the bundles. */
+const copyDataFiles = async (dist: string) => {
+  const patterns = ["cdk.json", "{infra,schemas,workflows}/**", "functions/**/NOTICE.md"];
+  for await (const entry of glob(patterns, { cwd: codeRoot, withFileTypes: true })) {
+    if (!entry.isFile() || /\.tsx?$|^README\.md$|^tsconfig\.json$/u.test(entry.name)) continue;
+    const source = join(entry.parentPath, entry.name);
+    await cp(source, join(dist, relative(codeRoot, source)));
+  }
+};
+
+/** Lets the code find its version at the same relative path as in a checkout. */
+const writePackageJson = async (dist: string) => {
+  const fields = z
+    .object({
+      name: z.string(),
+      version: z.string(),
+      type: z.string(),
+    })
+    .parse(JSON.parse(await readFile(join(codeRoot, "package.json"), "utf8")));
+  await writeFile(join(dist, "package.json"), `${JSON.stringify(fields, null, 2)}\n`);
+};
+
+const writeEmbeddedBundle = async (dist: string, besideDatabase: boolean) => {
+  const path = join(dist, prebuiltBundlePath(besideDatabase));
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, await bundleOf(codeRoot, manifest, besideDatabase).text());
+};

@@ -1,0 +1,9 @@
+import { join } from "node:path";
+import { codeRoot } from "../installation.ts";
+import { buildPackage } from "./build-package.ts";
+
+/*
+ * `npm run build`. npm runs it as `prepack` for `npm pack`, and as `prepare` when it installs from
+ * a git URL. `prepare` also runs on `npm ci` in a checkout, where the script skips the build.
+ */
+await buildPackage(join(codeRoot, "dist"));

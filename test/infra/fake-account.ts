@@ -1,0 +1,108 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+
+export const account = "123456789012";
+
+/** The arguments that give every required setting of a deployment. */
+export const requiredSettings = [
+  "domain=suyton.example",
+  "mailFrom=Suy Tôn <a@suyton.example>",
+  "helpLine=024 1234 5678",
+  "alarmEmail=a@b.example",
+].flatMap((setting) => ["-c", setting]);
+
+/** An account as AWS tells of it; each test changes what it is about. */
+export const aReadyAccount = () => ({
+  arn: `arn:aws:iam::${account}:user/lan`,
+  mayAssume: true,
+  stacks: { CDKToolkit: "CREATE_COMPLETE" } as Record<string, string>,
+  isProtected: false,
+  copies: 1000,
+  production: true,
+  identity: undefined as undefined | { verified: boolean },
+});
+
+export type AccountState = ReturnType<typeof aReadyAccount>;
+
+const xml = (action: string, result: string) =>
+  `<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`;
+const refused = (code: string, message: string) =>
+  [
+    400,
+    `<ErrorResponse><Error><Code>${code}</Code><Message>${message}</Message></Error></ErrorResponse>`,
+  ] as const;
+
+const stackOf = (aws: AccountState, name: string) => {
+  const status = aws.stacks[name];
+  if (status === undefined)
+    return refused("ValidationError", `Stack with id ${name} does not exist`);
+  const output =
+    "<member><OutputKey>BootstrapVersion</OutputKey><OutputValue>29</OutputValue></member>";
+  const facts = `<StackName>${name}</StackName><StackStatus>${status}</StackStatus><EnableTerminationProtection>${aws.isProtected}</EnableTerminationProtection><Outputs>${output}</Outputs>`;
+  return [200, xml("DescribeStacks", `<Stacks><member>${facts}</member></Stacks>`)] as const;
+};
+
+const answer = (
+  aws: AccountState,
+  path: string,
+  form: URLSearchParams,
+): readonly [number, string] => {
+  switch (form.get("Action") ?? path) {
+    case "GetCallerIdentity":
+      return [200, xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${account}</Account>`)];
+    case "AssumeRole":
+      return aws.mayAssume ? [200, xml("AssumeRole", "")] : refused("AccessDenied", "not allowed");
+    case "DescribeStacks":
+      return stackOf(aws, form.get("StackName") ?? "");
+    case "/2016-08-19/account-settings":
+      return [200, JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.copies } })];
+    case "/v2/email/account":
+      return [
+        200,
+        JSON.stringify({ ProductionAccessEnabled: aws.production, SendingEnabled: true }),
+      ];
+    case "/v2/email/identities/suyton.example":
+      return aws.identity
+        ? [
+            200,
+            JSON.stringify({
+              VerifiedForSendingStatus: aws.identity.verified,
+              DkimAttributes: { Tokens: ["one", "two", "three"] },
+            }),
+          ]
+        : [404, JSON.stringify({ message: "no such identity" })];
+    default:
+      return [500, ""];
+  }
+};
+
+/** Serves, on a loopback port, the AWS calls that `deploy` makes to check an account. */
+export const startFakeAccount = async (state: () => AccountState) => {
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      const [status, said] = answer(state(), request.url ?? "", new URLSearchParams(body));
+      const isMissing = status === 404 && { "x-amzn-errortype": "NotFoundException" };
+      response.writeHead(status, { ...isMissing }).end(said);
+    });
+  });
+  server.listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  return {
+    /** Points the SDK at this server. */
+    env: {
+      AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`,
+      AWS_REGION: "ap-southeast-1",
+      AWS_ACCESS_KEY_ID: "AKIATEST",
+      AWS_SECRET_ACCESS_KEY: "secret",
+      AWS_EC2_METADATA_DISABLED: "true",
+      AWS_MAX_ATTEMPTS: "1",
+    },
+    [Symbol.dispose]: () => {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+};

@@ -1,0 +1,195 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import {
+  existsSync,
+  globSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { manifest } from "../../functions/manifest.ts";
+import { aReadyAccount, requiredSettings, startFakeAccount } from "./fake-account.ts";
+import { installPackage } from "./install-package.ts";
+
+let installed: Awaited<ReturnType<typeof installPackage>>;
+let filesAsInstalled: readonly string[];
+
+const packageFiles = () =>
+  readdirSync(installed.packageFolder, { recursive: true, encoding: "utf8" })
+    .sort()
+    .map((file) => `${file} ${statSync(join(installed.packageFolder, file)).mtimeMs}`);
+
+/** Every process that runs in the installation's folder: launcher, host and database. */
+const runningProcesses = () =>
+  readdirSync("/proc")
+    .filter((pid) => /^\d+$/u.test(pid))
+    .filter((pid) => {
+      try {
+        return readlinkSync(`/proc/${pid}/cwd`) === installed.folder;
+      } catch {
+        return false;
+      }
+    })
+    .map(Number);
+
+const launch = (program: string, args: readonly string[], env: Record<string, string> = {}) =>
+  spawn(program, args, {
+    cwd: installed.folder,
+    env: {
+      PATH: `${dirname(process.execPath)}:/usr/bin:/bin`,
+      HOME: installed.folder,
+      AWS_EC2_METADATA_DISABLED: "true",
+      PORT: "0",
+      ...env,
+    },
+  });
+
+const run = async (args: readonly string[], env: Record<string, string> = {}) => {
+  const child = launch(installed.bin, args, env);
+  const [stdout, stderr] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, "exit"),
+  ]);
+  return { status: child.exitCode, stdout, stderr };
+};
+
+const waitForUrl = async (child: ReturnType<typeof launch>) => {
+  const stderr = text(child.stderr);
+  for await (const line of createInterface(child.stdout)) {
+    const url = /(?:ready|played on) (\S+)/u.exec(line)?.[1];
+    if (url !== undefined) return url;
+  }
+  throw new Error(`the host did not start: ${await stderr}`);
+};
+
+beforeAll(async () => {
+  installed = await installPackage();
+  filesAsInstalled = packageFiles();
+}, 600_000);
+afterEach(() => {
+  for (const pid of runningProcesses()) process.kill(pid, "SIGKILL");
+});
+afterAll(() => {
+  rmSync(installed.folder, { recursive: true });
+});
+
+describe("the installed package", () => {
+  it("holds no TypeScript, tests or README pictures", () => {
+    const unwanted = /\.tsx? |^dist\/(test|\.readme)\//u;
+    expect(filesAsInstalled.filter((file) => unwanted.test(file))).toEqual([]);
+  });
+
+  it("declares every package that its code imports", () => {
+    const imported = globSync("dist/{infra,schemas,workflows}/**/*.js", {
+      cwd: installed.packageFolder,
+    }).flatMap((file) => {
+      const code = readFileSync(join(installed.packageFolder, file), "utf8");
+      return code.match(/(?<=^(?:import|export) .*from ")(?!node:|\.)(?:@[^/]+\/)?[^/"]+/gmu) ?? [];
+    });
+    expect(imported).toContain("zod");
+    expect(new Set(imported.filter((name) => !(name in installed.dependencies)))).toEqual(
+      new Set(),
+    );
+  });
+
+  it("prints help and version, refuses an unknown command, and creates nothing", async () => {
+    expect(await run(["--version"])).toEqual({
+      status: 0,
+      stdout: `${installed.version}\n`,
+      stderr: "",
+    });
+    expect((await run(["backup", "--help"])).stdout).toContain("npx suy-ton backup <new folder>");
+    expect(await run(["bakup"])).toEqual({
+      status: 2,
+      stdout: "",
+      stderr: 'suy-ton: there is no command "bakup"; "npx suy-ton --help" lists the commands\n',
+    });
+    expect(readdirSync(installed.folder)).toEqual(["node_modules"]);
+  });
+
+  it("serves pages from the current folder, is backed up, restored and verified", async () => {
+    const host = launch(installed.bin, [], { DEMO: "0", ADMIN_EMAIL: "lan@suyton.example" });
+    const url = await waitForUrl(host);
+    expect(await (await fetch(`${url}/sign-in`)).text()).toContain("Suy Tôn");
+    expect(existsSync(join(installed.folder, ".local/secret.txt"))).toBe(true);
+    expect(await run(["backup", "copy"])).toMatchObject({ status: 0, stderr: "" });
+
+    host.kill("SIGTERM");
+    expect(await once(host, "exit")).toEqual([0, null]);
+    expect(runningProcesses()).toEqual([]);
+
+    const restored = { DATA_DIR: "restored" };
+    expect((await run(["restore", "copy"], restored)).stdout).toContain("npx suy-ton goes on");
+    expect(await run(["verify", "01/2022"], restored)).toMatchObject({
+      status: 2,
+      stdout: expect.stringContaining("There is no decision"),
+    });
+    expect(packageFiles()).toEqual(filesAsInstalled);
+  });
+
+  it("leaves no process behind when the launcher is killed during the demo", async () => {
+    const demo = launch(installed.bin, ["demo"]);
+    await waitForUrl(demo);
+    expect(runningProcesses().length).toBeGreaterThan(2);
+    demo.kill("SIGKILL");
+    await expect.poll(runningProcesses).toEqual([]);
+    expect(readdirSync(join(installed.folder, "out/demo"))).toEqual([]);
+  });
+
+  it("stops when the shell that npx puts in between is ended", async () => {
+    const shell = launch("sh", ["-c", '"$0"; true', installed.bin], {
+      npm_lifecycle_event: "npx",
+      DEMO: "0",
+    });
+    await waitForUrl(shell);
+    shell.kill("SIGTERM");
+    await expect.poll(runningProcesses).toEqual([]);
+  });
+
+  it("starts the host process of a season", async () => {
+    const season = launch(installed.bin, ["season", "2021-H1", "--scale", "0.1"]);
+    await waitForUrl(season);
+    expect(existsSync(join(installed.folder, ".local/season/season.txt"))).toBe(true);
+    season.kill("SIGINT");
+    await expect.poll(runningProcesses).toEqual([]);
+  });
+
+  it("synthesises the stacks from the prebuilt bundles when deploying", async () => {
+    // Stands in for the CDK's command, which needs an account: it only runs the app it is given.
+    const cdk =
+      '#!/bin/sh\nwhile [ "$1" != --app ]; do shift; done\nCDK_OUTDIR=cdk.out sh -c "$2"\n';
+    writeFileSync(join(installed.folder, "cdk"), cdk, { mode: 0o755 });
+    using account = await startFakeAccount(aReadyAccount);
+
+    const { stderr } = await run(["deploy", ...requiredSettings], {
+      ...account.env,
+      PATH: `${installed.folder}:${dirname(process.execPath)}:/usr/bin:/bin`,
+    });
+    expect(stderr).toContain("Enter these records in the DNS of suyton.example");
+
+    const out = join(installed.folder, "cdk.out");
+    const template = readFileSync(join(out, "suy-ton.template.json"), "utf8");
+    const { Resources } = JSON.parse(template) as {
+      Resources: Record<
+        string,
+        { Properties?: { Description?: string; Code?: { S3Key?: string } } }
+      >;
+    };
+    for (const name of Object.keys(manifest)) {
+      const lambda = Object.values(Resources).find(
+        ({ Properties }) => Properties?.Description === `Suy Ton: ${name}`,
+      );
+      const asset = `asset.${lambda?.Properties?.Code?.S3Key?.replace(".zip", "") ?? name}`;
+      expect(readdirSync(join(out, asset))).toEqual(["index.js", "index.js.map"]);
+    }
+    expect(packageFiles()).toEqual(filesAsInstalled);
+  });
+});
