@@ -4,7 +4,7 @@ import { SlotSchema } from "./nomination.ts";
 import { SealedScores } from "./scores.ts";
 
 /** The kinds of file a dossier takes. */
-export const FileType = z.enum(["pdf", "docx", "jpeg", "png"]);
+export const FileType = z.enum(["pdf", "docx", "jpeg", "png", "heic"]);
 export type FileType = z.infer<typeof FileType>;
 
 /** Largest file, in bytes; the upload policy and the check both hold to it. */

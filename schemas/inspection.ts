@@ -8,15 +8,16 @@ export const mediaTypes = {
   docx: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
   jpeg: "image/jpeg",
   png: "image/png",
+  heic: "image/heic",
 } as const satisfies Record<FileType, string>;
 
 /** Why a file cannot enter a dossier; a page turns the code into what the person should do. */
 export const RefusalReason = z.enum([
   "empty",
   "too-large",
-  /** Content that is none of the four kinds; the details say what it looks like, when known. */
+  /** Content that is none of the accepted kinds; the details say what it looks like, when known. */
   "unknown-type",
-  /** Declared as one of the four kinds and recognised as something else, named in the details. */
+  /** Declared as one of the accepted kinds and recognised as something else, named in the details. */
   "type-mismatch",
   /** Word 97–2003 (.doc): to be saved again as .docx or PDF. */
   "legacy-word",

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { FileType } from "../../../schemas/dossier.ts";
 import { type Inspection, mediaTypes } from "../../../schemas/inspection.ts";
 import { type Effort, type Limits, startEffort, usualLimits } from "./effort.ts";
+import { inspectHeic } from "./inspect-heic.ts";
 import { inspectPdf } from "./inspect-pdf.ts";
 import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
 import { inspectWord } from "./inspect-word.ts";
@@ -21,6 +22,7 @@ const inspectors: Record<FileType, (bytes: Buffer, effort: Effort) => Promise<nu
   docx: inspectWord,
   jpeg: inspectJpeg,
   png: inspectPng,
+  heic: inspectHeic,
 };
 
 /** Says whether a file may enter a dossier; answers within its limits and never throws. */
@@ -53,12 +55,16 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<I
   };
 };
 
+const photoKinds: ReadonlySet<string> = new Set(["jpeg", "png", "heic"]);
+
 const admittedKind = (content: Buffer, declaredType: string): FileType => {
   const declared = declaredKind(declaredType);
   const sniffed = sniffContent(content);
   if (!sniffed) throw new Refusal("unknown-type");
   if ("stranger" in sniffed) throw strangerRefusal(content, sniffed.stranger, declared);
-  if (declared !== "none" && declared !== sniffed.kind)
+  // Phones and chat apps rename photos without converting them.
+  const renamedPhoto = photoKinds.has(declared) && photoKinds.has(sniffed.kind);
+  if (declared !== "none" && declared !== sniffed.kind && !renamedPhoto)
     throw new Refusal("type-mismatch", sniffed.kind);
   return sniffed.kind;
 };
@@ -93,6 +99,8 @@ const aliases: Readonly<Record<string, FileType | "none">> = {
   [mediaTypes.docx]: "docx",
   [mediaTypes.jpeg]: "jpeg",
   [mediaTypes.png]: "png",
+  [mediaTypes.heic]: "heic",
+  "image/heif": "heic",
 };
 
 const declaredKind = (declaredType: string): FileType | "none" | "other" => {
@@ -115,7 +123,7 @@ const strangers: readonly (readonly [RegExp, string])[] = [
   [/^PK(\x05\x06|\x07\x08)/, "zip"],
   [/^GIF8[79]a/, "gif"],
   [/^RIFF[^]{4}WEBP/, "webp"],
-  [/^[^]{4}ftyp(heic|heix|mif1|msf1|hevc|avif)/, "heic"],
+  [/^[^]{4}ftyp(msf1|hevc|avif)/, "heif"],
   [/^(II\*\0|MM\0\*)/, "tiff"],
   [/^BM[^]{4}\0\0\0\0/, "bmp"],
   [/^\{\\rtf/, "rtf"],
@@ -137,6 +145,7 @@ const sniffContent = (bytes: Buffer): Sniffed | undefined => {
   const start = bytes.subarray(0, 1024 + 5).toString("latin1");
   const known = kinds.find(([magic]) => start.startsWith(magic));
   if (known) return { kind: known[1] };
+  if (/^[^]{4}ftyp(heic|heix|mif1)/.test(start)) return { kind: "heic" };
   const foreign = strangers.find(([pattern]) => pattern.test(start));
   if (foreign) return { stranger: foreign[1] };
   const text = start.replace(/^(\xef\xbb\xbf)?\s+/, "").replaceAll("\0", "");

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from "node:util";
 import { costOfObject, type Effort } from "./effort.ts";
 import { activeContentOf } from "./pdf-active-content.ts";
+import { openWithoutPassword } from "./pdf-encryption.ts";
 import {
   filtersOf,
   findObjects,
@@ -9,7 +11,6 @@ import {
 } from "./pdf-objects.ts";
 import {
   isNamed,
-  isSpace,
   numberOf,
   type PdfDictionary,
   type PdfValue,
@@ -18,14 +19,13 @@ import {
   wordEnd,
 } from "./pdf-reader.ts";
 import { followReferences } from "./pdf-references.ts";
-import { Refusal, refuseHiddenZip } from "./refusal.ts";
+import { Refusal, refuseForeignTail, refuseHiddenZip } from "./refusal.ts";
 
 /** Looks at every object of a PDF, packed ones included; answers the number of its pages. */
 export const inspectPdf = async (bytes: Buffer, effort: Effort): Promise<number> => {
   refuseHiddenZip(bytes);
   checkEnds(bytes);
-  const objects = findObjects(bytes, effort);
-  refuseEncrypted(objects);
+  const objects = decrypted(findObjects(bytes, effort), bytes, effort);
   await weigh(objects, effort);
   const openedStreams = openObjectStreams(objects, effort);
   const active = activeContentOf(objects, effort);
@@ -34,22 +34,31 @@ export const inspectPdf = async (bytes: Buffer, effort: Effort): Promise<number>
   return countPages(trailers, objects, effort);
 };
 
-/** A PDF ends with its mark and white space; whatever follows is for another reader. */
 const checkEnds = (bytes: Buffer) => {
   if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8)))
     throw new Refusal("damaged", "header");
   const end = bytes.lastIndexOf("%%EOF");
   if (end < 0) throw new Refusal("damaged", "truncated");
-  for (const byte of bytes.subarray(end + 5))
-    if (!isSpace(byte)) throw new Refusal("polyglot", "trailing-data");
+  refuseForeignTail(bytes.subarray(end + 5));
 };
 
-const refuseEncrypted = (objects: PdfObjects) => {
+/** A PDF that only restricts editing or printing is encrypted with the empty password. */
+const decrypted = (objects: PdfObjects, bytes: Buffer, effort: Effort): PdfObjects => {
   const references = objects.streams.map(({ dictionary }) => dictionary).filter(isReferences);
-  const locked = [...objects.trailers, ...references].some((trailer) =>
-    trailer.entries.some(([key]) => key === "Encrypt"),
+  const locked = [...objects.trailers, ...references].filter((trailer) =>
+    valueOf(trailer, "Encrypt"),
   );
-  if (locked) throw new Refusal("encrypted");
+  const [trailer] = locked;
+  if (!trailer) return objects;
+  // Readers differ in which of two definitions they obey, so all must be the same.
+  const definitions = locked
+    .flatMap(({ entries }) => entries.filter(([key]) => key === "Encrypt"))
+    .flatMap(([, value]) => (value.kind === "reference" ? objects.values(value.number) : [value]));
+  const [encryption] = definitions;
+  const agreed = definitions.every((one) => isDeepStrictEqual(one, encryption));
+  const decrypt = agreed && encryption && openWithoutPassword(encryption, trailer);
+  if (!decrypt) throw new Refusal("encrypted");
+  return findObjects(bytes, effort, decrypt);
 };
 
 const isReferences = (dictionary: PdfDictionary) => isNamed(dictionary, "Type", "XRef");

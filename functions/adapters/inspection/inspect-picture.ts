@@ -1,11 +1,8 @@
 import { crc32 } from "node:zlib";
 import type { Effort } from "./effort.ts";
-import { Refusal, refuseHiddenPdf, refuseHiddenZip } from "./refusal.ts";
+import { Refusal, refuseForeignTail, refuseHiddenPdf, refuseHiddenZip } from "./refusal.ts";
 
-/** Cameras append previews, depth maps and small notes; more than this is something else. */
-const longestTail = 64 * 1024;
 const mostScans = 200;
-const foreignTail = /PK\x03\x04|%PDF-|<\?php|<script|<html|<svg|ftyp(mp4|isom|qt)/i;
 
 /** Walks a JPEG from mark to mark, so a picture that breaks off or is endless is not let in. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
@@ -15,9 +12,7 @@ export const inspectJpeg = async (bytes: Buffer, effort: Effort): Promise<null> 
   let at = 0;
   do at = pictureEnd(bytes, at, effort);
   while (bytes.readUInt16BE(Math.min(at, bytes.length - 2)) === 0xff_d8 && at < bytes.length - 2);
-  const tail = bytes.subarray(at);
-  if (tail.length > longestTail) throw new Refusal("polyglot", "trailing-data");
-  if (foreignTail.test(tail.toString("latin1"))) throw new Refusal("polyglot", "trailing-data");
+  refuseForeignTail(bytes.subarray(at));
   return null;
 };
 
@@ -109,9 +104,7 @@ const readChunks = (bytes: Buffer, effort: Effort): Chunk[] => {
     if (crc32(bytes.subarray(at + 4, end)) !== bytes.readUInt32BE(end))
       throw new Refusal("damaged", "png");
     if (type === "IEND") {
-      const rest = bytes.subarray(end + 4);
-      if (rest.length > 16 || rest.some((byte) => byte > 0x20))
-        throw new Refusal("polyglot", "trailing-data");
+      refuseForeignTail(bytes.subarray(end + 4));
       return chunks;
     }
     chunks.push({ type, data: bytes.subarray(at + 8, end) });

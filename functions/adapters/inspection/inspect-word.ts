@@ -5,6 +5,7 @@ import { readZipEntries, unpackEntry, weighEntry, type ZipEntry } from "./zip-en
 
 const contentTypes = "[Content_Types].xml";
 const wordMain = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml";
+const workbookMain = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml";
 const otherKinds: readonly (readonly [RegExp, string])[] = [
   [/spreadsheetml/, "xlsx"],
   [/presentationml/, "pptx"],
@@ -18,14 +19,14 @@ export const inspectWord = async (bytes: Buffer, effort: Effort): Promise<null> 
   const entries = readZipEntries(bytes, effort);
   const types = entries.find(({ name }) => name === contentTypes);
   if (!types) throw new Refusal("unknown-type", "zip");
-  checkContentTypes(unpackEntry(types, effort), effort);
+  checkContentTypes(unpackEntry(types, effort), wordMain, effort);
   for (const entry of entries) await checkEntry(entry, effort);
   if (!entries.some(({ name }) => name.startsWith("word/document")))
     throw new Refusal("damaged", "no-document");
   return null;
 };
 
-const checkContentTypes = (xml: Buffer, effort: Effort) => {
+const checkContentTypes = (xml: Buffer, mainType: string, effort: Effort) => {
   const types: string[] = [];
   for (const tag of xmlTags(xml, effort)) {
     const type = tag.attribute("ContentType") ?? "";
@@ -37,21 +38,37 @@ const checkContentTypes = (xml: Buffer, effort: Effort) => {
   if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type)))
     throw new Refusal("macros");
   if (types.some((type) => /activeX/i.test(type))) throw new Refusal("active-content", "ActiveX");
-  if (types.includes(wordMain)) return;
+  if (types.includes(mainType)) return;
   const other = otherKinds.find(([pattern]) => types.some((type) => pattern.test(type)));
   throw new Refusal("unknown-type", other?.[1] ?? "zip");
 };
 
 const isXml = (name: string) => /\.(xml|rels)$/i.test(name);
 
-const checkEntry = async (entry: ZipEntry, effort: Effort) => {
+const checkEntry = async (entry: ZipEntry, effort: Effort): Promise<void> => {
   if (/vba(project|data)/i.test(entry.name)) throw new Refusal("macros");
   if (/activeX/i.test(entry.name)) throw new Refusal("active-content", "ActiveX");
-  if (/^word\/embeddings\//i.test(entry.name)) throw new Refusal("active-content", "EmbeddedFile");
+  if (/^word\/embeddings\/.*\.xlsx$/i.test(entry.name)) return checkChartData(entry, effort);
+  if (/\/embeddings\/./i.test(entry.name)) throw new Refusal("active-content", "EmbeddedFile");
   if (!isXml(entry.name)) return weighEntry(entry, effort);
   const xml = unpackEntry(entry, effort);
   if (/\.rels$/i.test(entry.name)) checkRelationships(xml, effort);
   else checkFields(xml, effort);
+};
+
+/** Word stores the figures of a chart as a workbook. It must pass the same checks, and embed nothing. */
+const checkChartData = async (workbook: ZipEntry, effort: Effort): Promise<void> => {
+  const bytes = unpackEntry(workbook, effort);
+  const entries = bytes.toString("latin1", 0, 2) === "PK" ? readZipEntries(bytes, effort) : [];
+  const types = entries.find(({ name }) => name === contentTypes);
+  if (!types || entries.some(({ name }) => /embeddings\/./i.test(name))) {
+    throw new Refusal("active-content", "EmbeddedFile");
+  }
+  if (entries.some(({ name }) => /externalLinks\/.|connections\.xml/i.test(name))) {
+    throw new Refusal("external-link", "workbook");
+  }
+  checkContentTypes(unpackEntry(types, effort), workbookMain, effort);
+  for (const entry of entries) await checkEntry(entry, effort);
 };
 
 /** Parts that run or carry something of their own, by the last word of their relationship. */

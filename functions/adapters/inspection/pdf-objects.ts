@@ -14,9 +14,21 @@ import {
 import { Refusal } from "./refusal.ts";
 
 /** Where the value of an object stands: in the file, or in an unpacked object stream. */
-type Place = { readonly bytes: Buffer; readonly at: number };
+type Place = {
+  readonly bytes: Buffer;
+  readonly at: number;
+  /** Only for objects in the file itself. */
+  readonly generation?: number;
+};
 
-/** A stream with its dictionary; `data` is as stored. */
+/** Decrypts a string or a stream of one object. */
+export type Decrypt = (
+  kind: "stream" | "string",
+  data: Buffer,
+  object: { readonly number: number; readonly generation: number },
+) => Buffer;
+
+/** A stream with its dictionary; `data` is decrypted but not unpacked. */
 type PdfStream = {
   readonly number: number;
   readonly start: number;
@@ -37,7 +49,7 @@ export type PdfObjects = {
 };
 
 /** Finds the objects of a PDF by reading it from start to end, as a repairing reader would. */
-export const findObjects = (bytes: Buffer, effort: Effort): PdfObjects => {
+export const findObjects = (bytes: Buffer, effort: Effort, decrypt?: Decrypt): PdfObjects => {
   const starts = new Set<number>();
   const streams: PdfStream[] = [];
   const trailers: PdfDictionary[] = [];
@@ -48,21 +60,24 @@ export const findObjects = (bytes: Buffer, effort: Effort): PdfObjects => {
     else places.set(number, [where]);
   };
 
-  for (let at = skipSpace(bytes, 0); at < bytes.length; at = skipSpace(bytes, at)) {
+  for (let at = nextToken(bytes, 0); at < bytes.length; at = nextToken(bytes, at)) {
     effort.spend();
     const header = objectHeader(bytes, at);
     if (header) {
       effort.spend(costOfObject);
       const start = at;
       starts.add(start);
-      place(header.number, { bytes, at: header.end });
+      place(header.number, { bytes, at: header.end, generation: header.generation });
       const { values, keyword, end } = readStatement(bytes, header.end, effort);
       at = end;
       if (keyword !== "stream") continue;
       const [dictionary] = values;
       if (dictionary?.kind !== "dictionary") throw new Refusal("damaged", "stream");
       const data = streamData(bytes, end, dictionary);
-      streams.push({ number: header.number, start, dictionary, data });
+      // Cross-reference streams are never encrypted.
+      const plain =
+        decrypt && !isNamed(dictionary, "Type", "XRef") ? decrypt("stream", data, header) : data;
+      streams.push({ number: header.number, start, dictionary, data: plain });
       at = data.byteOffset - bytes.byteOffset + data.length;
       continue;
     }
@@ -75,8 +90,28 @@ export const findObjects = (bytes: Buffer, effort: Effort): PdfObjects => {
   }
 
   const values = (number: number) =>
-    (places.get(number) ?? []).flatMap((where) => readStatementOrValue(where, bytes, effort) ?? []);
+    (places.get(number) ?? []).flatMap((where) => {
+      const value = readStatementOrValue(where, bytes, effort);
+      const { generation } = where;
+      if (!value || !decrypt || generation === undefined) return value ?? [];
+      return mapStrings(value, (text) =>
+        decrypt("string", Buffer.from(text, "latin1"), { number, generation }).toString("latin1"),
+      );
+    });
   return { starts, streams, trailers, place, values, numbers: () => places.keys() };
+};
+
+/**
+ * Skips white space and comments. Signing tools append their first object directly to a `%%EOF`
+ * that has no line end, so that object is not taken for the rest of a comment.
+ */
+const nextToken = (bytes: Buffer, start: number): number => {
+  const next = skipSpace(bytes, start);
+  const skipped = bytes.subarray(start, next);
+  for (let at = skipped.indexOf("%%EOF"); at >= 0; at = skipped.indexOf("%%EOF", at + 5)) {
+    if (objectHeader(bytes, start + at + 5)) return start + at + 5;
+  }
+  return next;
 };
 
 /** Objects in the file end with a keyword; those in an object stream touch their neighbours. */
@@ -85,12 +120,22 @@ const readStatementOrValue = (where: Place, file: Buffer, effort: Effort) =>
     ? readStatement(where.bytes, where.at, effort).values[0]
     : readValue(where.bytes, where.at, effort);
 
+const mapStrings = (value: PdfValue, map: (text: string) => string): PdfValue => {
+  if (value.kind === "string") return { ...value, text: map(value.text) };
+  if (value.kind === "array")
+    return { ...value, items: value.items.map((item) => mapStrings(item, map)) };
+  if (value.kind !== "dictionary") return value;
+  return { ...value, entries: value.entries.map(([key, inner]) => [key, mapStrings(inner, map)]) };
+};
+
 /** Recognises `12 0 obj` at an offset. */
 export const objectHeader = (bytes: Buffer, at: number) => {
   const head = bytes.toString("latin1", at, at + 40);
   const found =
-    /^(\d{1,10})[\0\t\n\f\r ]+\d{1,5}[\0\t\n\f\r ]+obj(?![^\0\t\n\f\r ()<>[\]{}/%])/.exec(head);
-  return found && { number: Number(found[1]), end: at + found[0].length };
+    /^(\d{1,10})[\0\t\n\f\r ]+(\d{1,5})[\0\t\n\f\r ]+obj(?![^\0\t\n\f\r ()<>[\]{}/%])/.exec(head);
+  return (
+    found && { number: Number(found[1]), generation: Number(found[2]), end: at + found[0].length }
+  );
 };
 
 const endMark = Buffer.from("endstream");

@@ -133,11 +133,19 @@ const readString = (reader: Reader): PdfValue => {
   throw damaged();
 };
 
+const controlEscapes = new Map([
+  ["n", "\n"],
+  ["r", "\r"],
+  ["t", "\t"],
+  ["b", "\b"],
+  ["f", "\f"],
+]);
+
 const unescaped = (text: string) =>
   text.replaceAll(/\\([0-7]{1,3}|\r\n|[^])/g, (_, escaped: string) =>
     /^[0-7]/.test(escaped)
       ? String.fromCharCode(Number.parseInt(escaped, 8) & 0xff)
-      : escaped.replace(/^[\r\n]+$/, ""),
+      : (controlEscapes.get(escaped) ?? escaped.replace(/^[\r\n]+$/, "")),
   );
 
 const readHexadecimal = (reader: Reader): PdfValue => {

@@ -29,6 +29,17 @@ export const refuseHiddenZip = (bytes: Buffer) => {
   }
 };
 
+/** Each pattern is long enough not to occur by chance in 20 MB of video. */
+const foreignDocument = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<svg\s+\w{5}/i;
+
+/**
+ * Checks the bytes after the end of a picture or PDF. Phones append video and depth maps, and
+ * scanners padding; viewers ignore them. Only a web page, script or second document is refused.
+ */
+export const refuseForeignTail = (tail: Buffer): void => {
+  if (foreignDocument.test(tail.toString("latin1"))) throw new Refusal("polyglot", "trailing-data");
+};
+
 const lastBefore = (tail: Buffer, at: number) => (at > 0 ? tail.lastIndexOf(endOfZip, at - 1) : -1);
 
 /** Refuses a picture or Word file that a PDF reader would open too: it looks in the first kilobyte. */

@@ -34,6 +34,7 @@ const endings: Readonly<Record<FileType, readonly string[]>> = {
   docx: [".docx"],
   jpeg: [".jpg", ".jpeg"],
   png: [".png"],
+  heic: [".heic", ".heif"],
 };
 
 /**

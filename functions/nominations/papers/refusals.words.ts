@@ -37,7 +37,7 @@ const reasons = catalogue<Reasons>({
       next: "Bỏ mật khẩu, hoặc in ra PDF không mật khẩu, rồi gửi lại.",
     },
     "active-content": {
-      why: "Tệp PDF có phần tự chạy bên trong.",
+      why: "Tệp có phần tự chạy hoặc tệp khác nhúng bên trong.",
       next: "Mở tệp, chọn In → Lưu thành PDF, rồi gửi tệp mới.",
     },
     macros: {
@@ -124,7 +124,7 @@ const reasons = catalogue<Reasons>({
       next: "Remove the password, or print to PDF without one, and send it again.",
     },
     "active-content": {
-      why: "The PDF holds something that runs by itself.",
+      why: "The file holds something that runs by itself, or an embedded file.",
       next: "Open it, choose Print → Save as PDF and send the new file.",
     },
     macros: {
@@ -190,7 +190,13 @@ const isReason = (code: string, known: Reasons): code is keyof Reasons =>
   Object.hasOwn(known, code);
 
 /** The refusal of a file in plain words, by its code. */
-export const refusalWords = (code: string, language: Language): Refusal => {
+export const refusalWords = (
+  code: string,
+  language: Language,
+  details: readonly string[] = [],
+): Refusal => {
   const known = reasons[language];
-  return isReason(code, known) ? known[code] : known.damaged;
+  const { why, next } = isReason(code, known) ? known[code] : known.damaged;
+  const named = details.length > 0 && (code === "active-content" || code === "external-link");
+  return { why: named ? `${why.slice(0, -1)} (${details.join(", ")}).` : why, next };
 };

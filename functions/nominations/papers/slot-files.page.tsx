@@ -111,7 +111,7 @@ type OfFile = {
 
 const Refusal = ({ file, ...props }: OfFile & { readonly file: RefusedFile }) => {
   const { language } = props.frame;
-  const { why, next } = refusalWords(file.reason, language);
+  const { why, next } = refusalWords(file.reason, language, file.details);
   return (
     <Notice kind="problem" title={filesWords[language].refused(file.name)}>
       <p>

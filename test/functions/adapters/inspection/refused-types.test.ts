@@ -88,8 +88,8 @@ describe("a file that is two files is refused", () => {
       refused("polyglot", "trailing-data"),
     ],
     [
-      "a film after a JPEG",
-      Buffer.concat([makeJpeg(), Buffer.alloc(200_000, 7)]),
+      "a page after a PNG",
+      Buffer.concat([makePng(3, 3), Buffer.from(html)]),
       refused("polyglot", "trailing-data"),
     ],
     ["a ZIP after a PNG", Buffer.concat([makePng(3, 3), zip]), refused("polyglot", "zip")],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { refusalWords } from "../../../../functions/nominations/papers/refusals.words.ts";
 import type { DossierFile } from "../../../../schemas/dossier.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -56,6 +57,10 @@ describe("the papers of a dossier", () => {
     expect(page.alerts.join()).toContain("tệp Word kiểu cũ (.doc)");
     expect(page.alerts.join()).toContain("Lưu thành .docx hoặc PDF");
     expect(page.html).not.toContain("<b>x.doc");
+  });
+
+  it("name the active content for which a file was refused", () => {
+    expect(refusalWords("active-content", "en", ["JavaScript"]).why).toContain("(JavaScript).");
   });
 
   it("count those that a return wants corrected, when none is missing", async () => {

@@ -1,0 +1,124 @@
+import { createHash } from "node:crypto";
+import { PDFDocument } from "mupdf";
+import { describe, expect, it } from "vitest";
+import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
+import { makePdf } from "./make-pdf.ts";
+import { makeJpeg, makePng } from "./make-pictures.ts";
+import { makeZip, type Part, wordParts } from "./make-zip.ts";
+
+const inspect = (bytes: Uint8Array, declaredType = "") => inspectFile({ bytes, declaredType });
+const join = (...parts: (Buffer | string)[]) =>
+  Buffer.concat(
+    parts.map((part) => (typeof part === "string" ? Buffer.from(part, "latin1") : part)),
+  );
+
+const box = (type: string, body: string) =>
+  join(`\0\0\0${String.fromCharCode(body.length + 8)}`, type, body);
+const heic = join(
+  box("ftyp", "heic\0\0\0\0mif1"),
+  box("meta", "\0".repeat(20)),
+  box("mdat", "x".repeat(99)),
+);
+
+/** An update appended directly to `%%EOF`, as signing tools write it. */
+const withUpdate = (body: string): Buffer => {
+  const original = makePdf().toString("latin1").trimEnd();
+  const previous = /startxref\s+(\d+)/.exec(original)![1];
+  const updated = `${original}4 0 obj\n${body}\nendobj\n`;
+  return join(
+    updated,
+    `xref\n4 1\n${String(original.length).padStart(10, "0")} 00000 n \n`,
+    `trailer\n<< /Size 5 /Root 1 0 R /Prev ${previous} >>\nstartxref\n${updated.length}\n%%EOF\n`,
+  );
+};
+
+const withChart = (...more: Part[]): Buffer => {
+  const types = `<Types><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/></Types>`;
+  const data = makeZip([
+    { name: "[Content_Types].xml", data: types },
+    { name: "xl/workbook.xml", data: "<workbook/>" },
+    ...more,
+  ]);
+  return makeZip(wordParts([{ name: "word/embeddings/Microsoft_Excel_Worksheet.xlsx", data }]));
+};
+
+describe("a file that is merely unusual is accepted unchanged", () => {
+  it.each([
+    [
+      "a motion photo",
+      join(makeJpeg(), "MotionPhoto_Data\0\0\0\x18ftypmp42", Buffer.alloc(200_000, 7)),
+      "jpeg",
+    ],
+    ["a screenshot with a phone's trailer", join(makePng(3, 3), "SEFH\x6b\0\0\0SEFT"), "png"],
+    ["a PDF with bytes after its end", join(makePdf(), "\x1a\0scanner"), "pdf"],
+    ["a PDF signed without a line end", withUpdate("<< /Type /Sig >>"), "pdf"],
+    ["a Word file with a chart", withChart(), "docx"],
+    ["an HEIC photo", heic, "heic"],
+  ])("%s", async (_what, bytes, type) => {
+    const sha256 = createHash("sha256").update(bytes).digest("hex");
+    expect(await inspect(bytes)).toMatchObject({ outcome: "accepted", type, sha256 });
+  });
+
+  it("an HEIC photo that calls itself a JPEG", async () => {
+    expect(await inspect(heic, "image/jpeg")).toMatchObject({ mediaType: "image/heic" });
+  });
+});
+
+describe("such a file is still refused", () => {
+  it.each([
+    ["for a script in the update", withUpdate("<< /S /JavaScript >>"), "active-content"],
+    [
+      "for macros in the chart's workbook",
+      withChart({ name: "xl/vbaProject.bin", data: "x" }),
+      "macros",
+    ],
+    [
+      "for a file in the chart's workbook",
+      withChart({ name: "xl/embeddings/a.bin", data: "x" }),
+      "active-content",
+    ],
+    [
+      "for a link in the chart's workbook",
+      withChart({ name: "xl/externalLinks/a.xml", data: "<a/>" }),
+      "external-link",
+    ],
+    ["when the photo breaks off", heic.subarray(0, -9), "damaged"],
+  ])("%s", async (_what, bytes, reason) => {
+    expect(await inspect(bytes)).toMatchObject({ outcome: "refused", reason });
+  });
+});
+
+describe.each(["rc4-40", "rc4-128", "aes-128", "aes-256"])(
+  "a PDF that MuPDF encrypted with %s",
+  (cipher) => {
+    const encrypt = (pdf: Buffer, options: string) =>
+      Buffer.from(
+        new PDFDocument(pdf)
+          .saveToBuffer(`encrypt=${cipher},owner-password=owner,${options}`)
+          .asUint8Array(),
+      );
+    const scripted = makePdf({
+      3: "<< /Type /Page /Parent 2 0 R /A << /S /URI /URI (javascript:x) >> >>",
+    });
+
+    it.each(["compress", "compress,objstms"])(
+      "is inspected when it opens without a password (%s)",
+      async (options) => {
+        expect(await inspect(encrypt(makePdf(), options))).toMatchObject({
+          outcome: "accepted",
+          pages: 1,
+        });
+        expect(await inspect(encrypt(scripted, options))).toMatchObject({
+          reason: "active-content",
+          details: ["URI"],
+        });
+      },
+    );
+
+    it("is refused when it asks for one", async () => {
+      expect(await inspect(encrypt(makePdf(), "user-password=user"))).toMatchObject({
+        reason: "encrypted",
+      });
+    });
+  },
+);
