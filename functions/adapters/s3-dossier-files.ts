@@ -52,16 +52,17 @@ export const s3DossierFiles = (Bucket: string, random: Random): DossierFiles => 
       const form = await formFor(`${key}\${filename}`, returnTo);
       return { ...form, fields: { ...form.fields, key } };
     },
-    opinionForm: (sessionId, personId, returnTo) =>
-      formFor(`incoming/${sessionId}/${personId}/${random.id("f")}`, returnTo),
+    opinionForm: (sessionId, personId, returnTo, mode) =>
+      formFor(`incoming/${sessionId}/${personId}/${random.id("f")}${mode ? "/add" : ""}`, returnTo),
 
     opinionPlaceOf: (key) => {
       const [place, session, person, file, ...rest] = key.split("/");
       const sessionId = Id.safeParse(session);
       const personId = Slug.safeParse(person);
-      if (place !== "incoming" || rest.length > 0 || !Id.safeParse(file).success) return;
+      const adds = rest.join("/") === "add";
+      if (place !== "incoming" || (rest.length > 0 && !adds) || !Id.safeParse(file).success) return;
       if (!sessionId.data?.startsWith("s-") || !personId.success) return;
-      return { sessionId: sessionId.data, personId: personId.data };
+      return { sessionId: sessionId.data, personId: personId.data, adds };
     },
 
     placeOf: parseUploadKey,
@@ -105,7 +106,7 @@ export const s3DossierFiles = (Bucket: string, random: Random): DossierFiles => 
           Key: file.key,
           VersionId: file.versionId,
           ResponseContentType: file.mediaType,
-          ResponseContentDisposition: `${file.type === "docx" ? "attachment" : "inline"}; filename*=UTF-8''${encodeURIComponent(fittingFileName(file.name, file.type))}`,
+          ResponseContentDisposition: `${file.type === "docx" || file.type === "heic" ? "attachment" : "inline"}; filename*=UTF-8''${encodeURIComponent(fittingFileName(file.name, file.type))}`,
         }),
         { expiresIn: viewSeconds },
       );

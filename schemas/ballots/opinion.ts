@@ -3,7 +3,7 @@ import { FileType } from "../dossier.ts";
 import { Digest, Id, Instant, Slug } from "../primitives.ts";
 
 /** The bytes of a written opinion as they were checked: this version of this object, no other. */
-export const PinnedScan = z.object({
+const ScanFile = z.object({
   id: Id,
   name: z.string().min(1).max(120),
   size: z.int().nonnegative(),
@@ -14,6 +14,12 @@ export const PinnedScan = z.object({
   key: z.string(),
   versionId: z.string(),
 });
+
+/** Most files (photographed pages) in one written opinion. */
+export const maxOpinionFiles = 10;
+
+/** The first file of an opinion and the pages added to it. Adding a page gives the whole a new id. */
+export const PinnedScan = ScanFile.extend({ laterPages: z.array(ScanFile).optional() });
 export type PinnedScan = z.infer<typeof PinnedScan>;
 
 const received = { sessionId: Id, personId: Slug, receivedAt: Instant };

@@ -34,6 +34,7 @@ import { OpinionStandingPage, type ShownStanding } from "./opinion-standing.page
 import { OpinionPage } from "./opinion.page.tsx";
 import { awaitedScan, scanAwaiting, standingOf } from "./opinion.rules.ts";
 import { bytesOf, recordReading } from "./record-reading.ts";
+import { requestedPage } from "./scan-pages.rules.ts";
 
 type OpinionVisit = Pick<
   SignedInVisit,
@@ -97,9 +98,10 @@ export const enterOpinionRoute =
     const known = open ? opinion && standingOf(opinion) : "closed";
     const stands = reader === "enters" && late && known !== "agreed" && open ? "late" : known;
     if (stands === "closed" || stands === "agreed" || stands === "late") {
-      const seen = readersOf(opinion).includes(viewer.person.id)
-        ? `${pathOf(frame)}/scan`
-        : undefined;
+      const seen =
+        opinion && readersOf(opinion).includes(viewer.person.id)
+          ? { href: `${pathOf(frame)}/scan`, scan: opinion.scan }
+          : undefined;
       const standing = { frame, session, member, standing: { stands }, scan: seen } as const;
       return show(OpinionStandingPage(standing), method === "POST" ? 409 : 200);
     }
@@ -121,7 +123,7 @@ const scanOf = async (
 ): Promise<Reply> => {
   const seen = open || readersOf(opinion).includes(visit.viewer.person.id);
   if (!scan || !seen) throw new NotFound("scan");
-  return seeOther(await files.viewUrl(scan));
+  return seeOther(await files.viewUrl(requestedPage(scan, visit.query)));
 };
 
 const readersOf = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
@@ -153,6 +155,7 @@ const opened = async (
       typed: await typedBefore(world, reading),
       ...(reader === "enters" && {
         upload: await world.files.opinionForm(session.id, member.personId, back),
+        addPage: await world.files.opinionForm(session.id, member.personId, back, "add"),
       }),
       ...(awaited?.outcome === "checking" && {
         refresh: `${here}?${scanAwaiting(scans.length, awaited.look + 1)}`,

@@ -1,11 +1,13 @@
-import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { FileList, FileRow } from "../../frame/parts/file-list.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { UploadForm, type StoreForm } from "../../frame/parts/upload-form.tsx";
+import { filesWords } from "../../nominations/papers/files.words.ts";
 import { refusalWords } from "../../nominations/papers/refusals.words.ts";
 import type { AwaitedScan } from "./opinion.rules.ts";
 import { opinionWords } from "./opinion.words.ts";
+import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {
   readonly language: Language;
@@ -14,25 +16,35 @@ type Props = {
   readonly scan: PinnedScan | undefined;
   /** Absent for whoever reads a scan that somebody else has sent. */
   readonly upload: StoreForm | undefined;
+  readonly addPage: StoreForm | undefined;
   readonly awaited: AwaitedScan | undefined;
 };
 
+const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
+
 /** The scan of a written opinion: what became of it, and the form that takes one. */
-export const OpinionScanPart = ({ language, href, scan, upload, awaited }: Props) => {
+export const OpinionScanPart = ({ language, href, scan, upload, addPage, awaited }: Props) => {
   const words = opinionWords[language];
+  const pageWords = filesWords[language];
+  const pages = scan ? scanPages(scan) : [];
+  const mayAdd =
+    scan !== undefined && pages.length < maxOpinionFiles && awaited?.outcome !== "checking";
   return (
     <section id="scan" aria-labelledby="scan-title">
       <h2 id="scan-title">{words.scanTitle}</h2>
       <Awaited language={language} awaited={awaited} />
       {scan && (
         <FileList>
-          <FileRow
-            language={language}
-            name={scan.name}
-            href={href}
-            bytes={scan.size}
-            pages={scan.pages ?? undefined}
-          />
+          {pages.map((page, index) => (
+            <FileRow
+              language={language}
+              name={page.name}
+              href={scanPageUrl(href, index)}
+              slot={pages.length > 1 ? pageWords.pageOf(index + 1, pages.length) : undefined}
+              bytes={page.size}
+              pages={page.pages ?? undefined}
+            />
+          ))}
         </FileList>
       )}
       {upload && <p class="hint">{words.scanHint}</p>}
@@ -41,9 +53,19 @@ export const OpinionScanPart = ({ language, href, scan, upload, awaited }: Props
           language={language}
           name="scan"
           label={words.scanFile}
-          accept=".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png"
+          accept={scanTypes}
           form={upload}
           act={scan ? words.replace : words.send}
+        />
+      )}
+      {addPage && mayAdd && (
+        <UploadForm
+          language={language}
+          name="scan-page"
+          label={pageWords.addPage}
+          accept={scanTypes}
+          form={addPage}
+          act={pageWords.addPage}
         />
       )}
     </section>

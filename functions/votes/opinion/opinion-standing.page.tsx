@@ -1,3 +1,4 @@
+import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SessionHead, Voter } from "../../../schemas/session.ts";
@@ -6,6 +7,7 @@ import { Notice, type NoticeKind } from "../../frame/parts/notice.tsx";
 import type { Frame } from "../../frame/pure/frame.ts";
 import type { OpinionStanding } from "./opinion.rules.ts";
 import { opinionWords } from "./opinion.words.ts";
+import { ScanLinks } from "./scan-links.page.tsx";
 
 /** How a paper stands for whoever reads it, with the names on which two readings differ. */
 export type ShownStanding = {
@@ -67,7 +69,7 @@ const saidOf = (
 type OpinionStandingPageProps = Omit<Props, "language"> & {
   readonly frame: Frame;
   /** Where the scan is, for whoever has read it. */
-  readonly scan?: string | undefined;
+  readonly scan?: { readonly href: string; readonly scan: PinnedScan } | undefined;
 };
 
 /** A paper that is not read any more: two people agree on it, or the session is closed. */
@@ -78,11 +80,7 @@ export const OpinionStandingPage = ({ frame, scan, ...about }: OpinionStandingPa
     <Layout frame={frame} title={words.of(member.name)}>
       <PageHead title={words.of(member.name)} over={session.title} />
       <OpinionStandingPart language={frame.language} {...about} />
-      {scan !== undefined && (
-        <p>
-          <a href={scan}>{words.seeScan}</a>
-        </p>
-      )}
+      {scan !== undefined && <ScanLinks language={frame.language} {...scan} />}
       <p>
         <a href={`/sessions/${session.id}/opinions`}>{words.back}</a>
       </p>

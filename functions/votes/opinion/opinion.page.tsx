@@ -24,6 +24,7 @@ type Props = {
   readonly paper: BallotPaper;
   readonly scan: PinnedScan | undefined;
   /** For whoever types the paper in. */
+  readonly addPage?: StoreForm;
   readonly upload?: StoreForm;
   readonly awaited: AwaitedScan | undefined;
   /** Where to look again in a moment, while a scan is being checked. */
@@ -70,6 +71,7 @@ export const OpinionPage = (props: Props) => {
         language={language}
         href={`${pathOf(frame)}/scan`}
         scan={scan}
+        addPage={props.addPage}
         upload={upload}
         awaited={awaited}
       />

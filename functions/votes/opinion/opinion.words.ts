@@ -21,7 +21,8 @@ export const opinionWords = catalogue({
     },
     seeScan: "Xem bản quét",
     scanTitle: "1. Bản quét tờ ý kiến đã ký",
-    scanHint: "PDF hoặc ảnh chụp (JPG, PNG), tối đa 20 MB. Bản quét được lưu cùng phiên.",
+    scanHint:
+      "PDF hoặc ảnh chụp (JPG, PNG), tối đa 20 MB mỗi tệp. Ý kiến có nhiều trang thì gửi trang đầu, rồi chọn “Gửi thêm trang” (tối đa 10 tệp). Bản quét được lưu cùng phiên.",
     scanFile: "Chọn bản quét",
     send: "Gửi bản quét",
     replace: "Gửi bản quét khác thay bản này",
@@ -123,7 +124,8 @@ export const opinionWords = catalogue({
     },
     seeScan: "See the scan",
     scanTitle: "1. Scan of the signed opinion",
-    scanHint: "PDF or a picture (JPG, PNG), 20 MB at most. It is kept with the session.",
+    scanHint:
+      "PDF or a picture (JPG, PNG), 20 MB each at most. If the opinion has several pages, send the first, then choose “Add pages” (up to 10 files). It is kept with the session.",
     scanFile: "Choose the scan",
     send: "Send the scan",
     replace: "Send another scan instead",

@@ -1,3 +1,4 @@
+import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { PaperReading } from "../../../schemas/ballots/written-opinion.ts";
 import { Button } from "../../frame/parts/button.tsx";
@@ -10,6 +11,7 @@ import { HiddenAnswers } from "../hidden-answers.page.tsx";
 import { candidatesOf } from "../rounds.rules.ts";
 import { voteWords } from "../votes.words.ts";
 import { opinionWords } from "./opinion.words.ts";
+import { ScanLinks } from "./scan-links.page.tsx";
 
 type Props = {
   readonly frame: Frame;
@@ -18,6 +20,7 @@ type Props = {
   /** Where the member's ballot is. */
   readonly ballot: string;
   readonly reading: PaperReading;
+  readonly scan: PinnedScan;
   readonly enteredBy: string;
   readonly comparedBy: string | undefined;
   /** The member may still vote. */
@@ -47,9 +50,11 @@ export const OwnOpinionPage = (props: Props) => {
           {
             label: own.scan,
             value: (
-              <a href={`${ballot}/opinion/scan`} target="_blank" rel="noopener noreferrer">
-                {opinionWords[frame.language].seeScan}
-              </a>
+              <ScanLinks
+                language={frame.language}
+                href={`${ballot}/opinion/scan`}
+                scan={props.scan}
+              />
             ),
           },
           ...candidatesOf(session, round).map(({ nominationId, name }) => ({

@@ -16,8 +16,9 @@ import type { World } from "../../world.ts";
 import { followBallotLink } from "../ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
 import { bytesOf } from "./record-reading.ts";
+import { requestedPage } from "./scan-pages.rules.ts";
 
-type LinkVisit = Pick<Visit, "frame" | "path"> & { readonly token: string };
+type LinkVisit = Pick<Visit, "frame" | "path" | "query"> & { readonly token: string };
 
 /** What was typed in as a member's own opinion, for whoever holds that member's link: not for a deputy. */
 export const showOwnOpinion =
@@ -34,7 +35,7 @@ export const showOwnOpinion =
       | "sessions"
     >,
   ) =>
-  async ({ frame, path, token }: LinkVisit): Promise<Reply> => {
+  async ({ frame, path, query, token }: LinkVisit): Promise<Reply> => {
     const followed = await followBallotLink(world)(token);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     const { outcome, session, voter, byDeputy, round } = followed;
@@ -42,11 +43,13 @@ export const showOwnOpinion =
     const opinion = await world.ballotBoxes.opinion(session.id, round, voter.personId);
     if (!opinion || byDeputy) return seeOther(ballot);
     const { scan, entered, compared, ready } = opinion;
-    if (path.endsWith("/scan")) return seeOther(await world.files.viewUrl(scan));
+    if (path.endsWith("/scan"))
+      return seeOther(await world.files.viewUrl(requestedPage(scan, query)));
     const nameOf = async (id: string) => (await world.registry.person(id))?.name ?? id;
     return show(
       OwnOpinionPage({
         ...{ frame, session, round, ballot },
+        scan,
         reading: world.readingSealer.open(entered.sealed, await bytesOf(world)(scan)),
         enteredBy: await nameOf(entered.by),
         comparedBy: ready !== undefined && compared ? await nameOf(compared.by) : undefined,

@@ -54,8 +54,13 @@ export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
 
   let uploads = 0;
   /** Sends a scan by the form of the member's page; the check's answer, which is the same again. */
-  const send = async (member: string, name: string, found: Partial<Inspection> = {}) => {
-    const form = await files.opinionForm(session, member, "https://suyton.example/back");
+  const send = async (
+    member: string,
+    name: string,
+    found: Partial<Inspection> = {},
+    mode?: "add",
+  ) => {
+    const form = await files.opinionForm(session, member, "https://suyton.example/back", mode);
     const key = form.fields["key"] ?? "";
     store.set(key, name);
     const inspected = {

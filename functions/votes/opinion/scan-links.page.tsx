@@ -1,0 +1,25 @@
+import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { filesWords } from "../../nominations/papers/files.words.ts";
+import { opinionWords } from "./opinion.words.ts";
+import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
+
+type Props = {
+  readonly language: Language;
+  readonly href: string;
+  readonly scan: PinnedScan;
+};
+
+/** One link for each page of a scanned opinion. */
+export const ScanLinks = ({ language, href, scan }: Props) => (
+  <>
+    {scanPages(scan).map((_, index, pages) => (
+      <p>
+        <a href={scanPageUrl(href, index)} target="_blank" rel="noopener noreferrer">
+          {opinionWords[language].seeScan}
+          {pages.length > 1 && ` – ${filesWords[language].pageOf(index + 1, pages.length)}`}
+        </a>
+      </p>
+    ))}
+  </>
+);
