@@ -3,7 +3,16 @@ import { awards, type AwardCode, type NomineeKind } from "./catalogue/awards.ts"
 import { slots, type Slot } from "./catalogue/slots.ts";
 import { stages, type StageName } from "./catalogue/stages.ts";
 import { Freeze } from "./freeze.ts";
-import { Digest, Email, Id, Instant, Line, LocalDate, Prose, Slug } from "./primitives.ts";
+import {
+  Digest,
+  Email,
+  Id,
+  Instant,
+  StoredLine,
+  LocalDate,
+  StoredProse,
+  Slug,
+} from "./primitives.ts";
 import { Seat } from "./registry.ts";
 import { ScoreSheet } from "./scores.ts";
 import { TypedReport } from "./typed-report.ts";
@@ -34,10 +43,10 @@ export type Nominee = z.infer<typeof Nominee>;
 
 /** What the officer types into the form of the nomination; every part may still be empty. */
 export const NominationDetails = z.object({
-  nomineeName: Line.pipe(z.string().max(200)),
-  position: Line.pipe(z.string().max(200)),
-  achievements: Prose.pipe(z.string().max(8000)),
-  earlierAwards: Prose.pipe(z.string().max(4000)),
+  nomineeName: StoredLine.pipe(z.string().max(200)),
+  position: StoredLine.pipe(z.string().max(200)),
+  achievements: StoredProse.pipe(z.string().max(8000)),
+  earlierAwards: StoredProse.pipe(z.string().max(4000)),
 });
 export type NominationDetails = z.infer<typeof NominationDetails>;
 

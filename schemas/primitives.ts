@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { normalizeSeparators, replaceWordSymbols } from "./pasted-text.ts";
 
 /** A moment, ISO 8601 in UTC to the millisecond. */
 export const Instant = z.iso.datetime({ precision: 3 });
@@ -32,29 +33,39 @@ const seen = (text: string): string => {
   return /[^\u200c\u200d\ufe0f\s\p{Cc}]/u.test(kept) ? kept : "";
 };
 
-/** One line a person typed: trimmed, in one normal form, without control or unseen characters. */
-export const Line = z.string().transform((text) =>
+const toLine = (text: string): string =>
   seen(text)
     .normalize("NFC")
     .replace(/\p{Cc}+/gu, " ")
     .replace(/\s+/gu, " ")
-    .trim(),
-);
+    .trim();
+
+const toProse = (text: string): string =>
+  seen(text)
+    .normalize("NFC")
+    .replace(/\r\n?/gu, "\n")
+    .replace(/[^\P{Cc}\n]/gu, "")
+    .replace(/\n{3,}/gu, "\n\n")
+    .trim();
+
+/** `Line` for stored and signed records. Must not change: their hashes cover the parsed text. */
+export const StoredLine = z.string().transform(toLine);
+
+/** `Prose` for stored and signed records. Must not change: their hashes cover the parsed text. */
+export const StoredProse = z.string().transform(toProse);
+
+const cleanPasted = (text: string): string => replaceWordSymbols(seen(normalizeSeparators(text)));
+
+/** One line a person typed: trimmed, in one normal form, without control or unseen characters. */
+export const Line = z.string().transform((text) => toLine(cleanPasted(text)));
 export type Line = z.infer<typeof Line>;
 
 /** A mail address that a person typed. */
 export const Email = z.email().max(200);
 export type Email = z.infer<typeof Email>;
 
-/** Several lines a person typed: line ends kept, other control and unseen characters removed. */
-export const Prose = z.string().transform((text) =>
-  seen(text)
-    .normalize("NFC")
-    .replace(/\r\n?/gu, "\n")
-    .replace(/[^\P{Cc}\n]/gu, "")
-    .replace(/\n{3,}/gu, "\n\n")
-    .trim(),
-);
+/** Several lines a person typed: line breaks kept, other separators as spaces, no unseen characters. */
+export const Prose = z.string().transform((text) => toProse(cleanPasted(text)));
 export type Prose = z.infer<typeof Prose>;
 
 /** Something said in both languages of the pages. */

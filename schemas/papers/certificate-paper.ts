@@ -1,14 +1,14 @@
 import * as z from "zod";
 import { SignatureBlock } from "./paper.ts";
-import { Line, LocalDate } from "../primitives.ts";
+import { StoredLine, LocalDate } from "../primitives.ts";
 
-const line = Line.pipe(z.string().min(1).max(400));
+const line = StoredLine.pipe(z.string().min(1).max(400));
 
 /** Whose certificate a page is. */
 export const CertificateHolder = z.object({
-  name: Line.pipe(z.string().min(1).max(200)),
+  name: StoredLine.pipe(z.string().min(1).max(200)),
   /** Position, unit and place, as the decision names them. */
-  about: Line.pipe(z.string().min(1).max(700)).optional(),
+  about: StoredLine.pipe(z.string().min(1).max(700)).optional(),
   /** `05.02/2023`: the entry in the roll of honour. */
   rollNumber: line,
 });

@@ -1,9 +1,9 @@
 import * as z from "zod";
 import { PaperMode } from "./paper.ts";
-import { Line, LocalDate } from "../primitives.ts";
+import { StoredLine, LocalDate } from "../primitives.ts";
 
-const long = Line.pipe(z.string().min(1).max(9_000));
-const short = Line.pipe(z.string().min(1).max(400));
+const long = StoredLine.pipe(z.string().min(1).max(9_000));
+const short = StoredLine.pipe(z.string().min(1).max(400));
 
 /** A numbered matter of a letter: its heading, its paragraphs, and a table besides whose rows are counted. */
 export const LetterPart = z.object({
@@ -44,7 +44,7 @@ export const LetterPaper = z.object({
     /** What the signer is to do there, where nobody has signed. */
     hint: short.optional(),
     /** Empty where the signer writes it. */
-    name: Line.pipe(z.string().max(200)),
+    name: StoredLine.pipe(z.string().max(200)),
   }),
 });
 export type LetterPaper = z.infer<typeof LetterPaper>;

@@ -1,8 +1,8 @@
 import * as z from "zod";
-import { Digest, Line, LocalDate } from "../primitives.ts";
+import { Digest, StoredLine, LocalDate } from "../primitives.ts";
 
-const text = Line.pipe(z.string().min(1).max(4_000));
-const short = Line.pipe(z.string().min(1).max(300));
+const text = StoredLine.pipe(z.string().min(1).max(4_000));
+const short = StoredLine.pipe(z.string().min(1).max(300));
 
 /** `draft` has no number, date or signature; `mock` shows the sample seal and says so; `configured` shows the organisation's own. */
 export const PaperMode = z.enum(["draft", "mock", "configured"]);

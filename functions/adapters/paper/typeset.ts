@@ -1,3 +1,4 @@
+import { replaceWordSymbols } from "../../../schemas/pasted-text.ts";
 import { type FaceStyle, typeFace } from "./type-face.ts";
 
 /** A stretch of text in one cut and size. */
@@ -89,7 +90,7 @@ const measured = (run: Run, spaced: boolean): Word => ({
 
 /** Composed letters, every break as a space, and nothing that prints nothing. */
 const printable = (text: string) =>
-  text
+  replaceWordSymbols(text)
     .normalize("NFC")
     .replace(/[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/gu, "")
     .replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
