@@ -1,6 +1,6 @@
 import type { Target } from "../../schemas/pledge.ts";
 import type { ScoreLine } from "../../schemas/scores.ts";
-import { figureIn } from "../frame/pure/typed-numbers.ts";
+import { fieldForUnit, parseNumber } from "../frame/pure/typed-numbers.ts";
 
 /** A target with what was reached of it, as far as the unit has said. */
 type ReachedTarget = Target & {
@@ -21,8 +21,23 @@ export const reachedTargets = (
     );
     const reached = line?.self.reached ?? "";
     if (reached === "") return target;
-    const figure = figureIn(/^[\d.,]*\d/.exec(reached)?.[0] ?? "");
-    return typeof figure === "number" && target.figure > 0
+    const figure = leadingFigure(reached, target.unit);
+    return figure !== undefined && target.figure > 0
       ? { ...target, reached, percent: Math.round((figure / target.figure) * 100) }
       : { ...target, reached };
   });
+
+/** The most words that a figure takes: `1 tỷ 200 triệu đồng`. */
+const maxFigureWords = 6;
+
+/** The figure that a text begins with, in the target's unit; undefined if it is unclear. */
+const leadingFigure = (text: string, unit: string): number | undefined => {
+  const words = text.split(/\s+/u, maxFigureWords + 1);
+  for (let count = Math.min(words.length, maxFigureWords); count > 0; count -= 1) {
+    const start = words.slice(0, count).join(" ");
+    const read = parseNumber(start.replace(/[,;.]$/u, ""), fieldForUnit(unit));
+    if (read.kind === "ambiguous") return undefined;
+    if (read.kind === "number") return /^\d/u.test(words[count] ?? "") ? undefined : read.value;
+  }
+  return undefined;
+};

@@ -65,7 +65,8 @@ it("a passkey is added, a second one with it, and agrees to who gets a seat", as
 
   await page.goto(await proposal());
   expect(await faultsOf(page)).toEqual([]);
-  await page.click("button[value=agreed]");
+  await page.check("input[value=agreed]");
+  await page.click("form.confirm button");
   await page.getByRole("heading", { name: "Đã đồng ý: vai trò đã chuyển" }).waitFor();
 
   await page.context().clearCookies();

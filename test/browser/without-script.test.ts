@@ -86,7 +86,9 @@ it("lets a reviewer approve by the mailed link", async () => {
   const { page } = visit;
   await page.goto(await linkMailedTo(stage.url, reviewerOf("Gia Lai"), "review", ""));
   await press(page, page.locator(`main a[href='${review}']`).last());
-  await press(page, page.locator("button[value=approve]"));
+  await tabTo(page, page.locator("input[value=approve]"));
+  await page.keyboard.press("Space");
+  await press(page, page.locator("main form button.agree"));
   // The next one is open already.
   expect(await page.locator("main form button.agree").count()).toBe(1);
   await press(page, page.locator(".notice.done a"));

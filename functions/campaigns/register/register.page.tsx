@@ -1,12 +1,17 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import { CheckboxGroup } from "../../frame/parts/choices.tsx";
 import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
+import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
 import { ErrorSummary, type FieldError, TextField } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
+import type { Consent } from "../../frame/pure/consent.ts";
 import { longDate } from "../../frame/pure/dates.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { fieldForUnit, figureText, parseNumber } from "../../frame/pure/typed-numbers.ts";
+import { numberWords } from "../../frame/words/numbers.words.ts";
 import {
   type AskedTarget,
   pledgedTitles,
@@ -26,21 +31,29 @@ type Props = {
   /** Targets whose name is given, and what the cluster asks for; the others are named by the unit. */
   readonly usual: readonly AskedTarget[];
   readonly errors?: readonly RegisterError[];
+  /** Asked for when the form is served with titles already ticked. */
+  readonly consent: Consent;
 };
 
-/** A unit registers: which titles it aims at, its targets, and the pledge that is signed by one button. */
+/** A unit registers: which titles it aims at, its targets, and the pledge to sign. */
 export const RegisterPage = (props: Props) => {
-  const { frame, year, unit, person, pledge, form, usual, errors = [] } = props;
+  const { frame, year, unit, person, pledge, form, usual, consent, errors = [] } = props;
   const { language } = frame;
   const words = registerWords[language];
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
+  const mistakes = errors.map(({ field, problem }) => {
+    const target = form.targets.find((_, at) => field === `figure-${at}`);
+    return { field, message: (target && queryAbout(target, language)) ?? words.errors[problem] };
+  });
   const title = words.title(year.year);
   const late = pledge?.late;
   const row = { language, mistakes };
   const own = form.targets.slice(usual.length);
   return (
     <Layout frame={frame} title={title}>
-      <ErrorSummary language={language} errors={mistakes} />
+      <ErrorSummary
+        language={language}
+        errors={[...mistakes, ...consentErrors(consent, language)]}
+      />
       <PageHead
         title={title}
         over={unit.name}
@@ -82,9 +95,23 @@ export const RegisterPage = (props: Props) => {
           maxlength={200}
         />
         <p>{words.signing(person.name)}</p>
+        <ConsentField language={language} label={words.choice} consent={consent} />
       </ConfirmStep>
     </Layout>
   );
+};
+
+/** The question about a figure that has two meanings. */
+const queryAbout = ({ figure, unit }: TypedTarget, language: Language): string | undefined => {
+  const read = parseNumber(figure, fieldForUnit(unit));
+  return read.kind === "ambiguous"
+    ? numberWords[language][read.doubt](figure.trim(), read.spellings)
+    : undefined;
+};
+
+const understoodAs = ({ figure, unit }: TypedTarget, language: Language): string | undefined => {
+  const read = parseNumber(figure, fieldForUnit(unit));
+  return read.kind === "number" ? `${figureText(read.value, language)} ${unit}`.trim() : undefined;
 };
 
 type TargetProps = {
@@ -110,6 +137,7 @@ const UsualTarget = ({
       label={registerWords[language].target(name, unit)}
       hint={asked === undefined ? undefined : registerWords[language].asked(asked)}
       value={figure}
+      understood={understoodAs({ name, unit, figure }, language)}
       errors={mistakes}
       inputmode="decimal"
       width="medium"
@@ -127,7 +155,13 @@ const OwnTarget = ({ language, mistakes, target, at }: TargetProps) => {
   return (
     <>
       <TextField {...field("name")} hint={words.nameHint} maxlength={200} />
-      <TextField {...field("figure")} inputmode="decimal" width="medium" maxlength={30} />
+      <TextField
+        {...field("figure")}
+        understood={understoodAs(target, language)}
+        inputmode="decimal"
+        width="medium"
+        maxlength={30}
+      />
       <TextField {...field("unit")} width="medium" maxlength={60} />
     </>
   );

@@ -1,8 +1,8 @@
 import { type AwardCode, awardCodes, awardOf } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
-import { type Language, Line } from "../../../schemas/primitives.ts";
+import { Line } from "../../../schemas/primitives.ts";
 import type { Pledge, Target } from "../../../schemas/pledge.ts";
-import { figureIn, figureText, readNumber } from "../../frame/pure/typed-numbers.ts";
+import { fieldForUnit, figureInput, parseNumber } from "../../frame/pure/typed-numbers.ts";
 
 /** A target by its name, and what the cluster says is to be reached. */
 export type AskedTarget = Omit<Target, "figure"> & { readonly target?: string | undefined };
@@ -33,17 +33,13 @@ export const pledgedTitles: readonly AwardCode[] = awardCodes.filter(
 );
 
 /** A form with what a unit registered before, the usual targets first. */
-export const formOf = (
-  pledge: Pledge | undefined,
-  usual: readonly AskedTarget[],
-  language: Language,
-): RegisterForm => {
+export const formOf = (pledge: Pledge | undefined, usual: readonly AskedTarget[]): RegisterForm => {
   const known = pledge?.targets ?? [];
   const isSame = (one: Omit<Target, "figure">, other: Omit<Target, "figure">) =>
     one.name === other.name && one.unit === other.unit;
   const figureOf = (target: Omit<Target, "figure">) => {
     const figure = known.find((one) => isSame(one, target))?.figure;
-    return figure === undefined ? "" : figureText(figure, language);
+    return figure === undefined ? "" : figureInput(figure, fieldForUnit(target.unit));
   };
   const own = known.filter((target) => !usual.some((one) => isSame(one, target)));
   return {
@@ -106,20 +102,13 @@ export const readRegistration = (typed: RegisterForm): Read => {
     : { outcome: "complete", registered: { titles, targets }, position };
 };
 
-/** Where millions of đồng are asked, money may name its unit: `12 tỷ`, as in the report of the year. */
-const targetIn = (typed: string, unit: string): ReturnType<typeof figureIn> => {
-  const figure = figureIn(typed);
-  if (figure !== "wrong" || !unit.startsWith("triệu đồng")) return figure;
-  const money = readNumber(typed, { money: true });
-  return money === undefined || money < 0 ? "wrong" : money;
-};
-
 const readTarget = (
   typed: TypedTarget,
 ): { readonly target?: Target; readonly problem?: "figure" | "name" } => {
   const [name, unit] = [Line.parse(typed.name).slice(0, 300), Line.parse(typed.unit).slice(0, 300)];
-  const figure = targetIn(typed.figure, unit);
-  if (figure === "none") return {};
-  if (figure === "wrong") return { problem: "figure" };
+  const read = parseNumber(typed.figure, fieldForUnit(unit));
+  if (read.kind === "empty") return {};
+  if (read.kind !== "number" || read.value < 0) return { problem: "figure" };
+  const figure = read.value;
   return name === "" ? { problem: "name" } : { target: { name, unit, figure } };
 };

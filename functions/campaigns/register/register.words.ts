@@ -23,6 +23,7 @@ export const registerWords = catalogue({
     position: "Chức vụ của ông/bà",
     positionHint: "Ví dụ: Giám đốc",
     signing: (name: string) => `Người ký: ${name}.`,
+    choice: "Tôi đã xem lại và đồng ý ký giao ước này",
     sign: "Ký giao ước thi đua",
     errors: {
       titles: "Chọn ít nhất một danh hiệu",
@@ -64,6 +65,7 @@ export const registerWords = catalogue({
     position: "Your position",
     positionHint: "For example: Director",
     signing: (name: string) => `Signed by ${name}.`,
+    choice: "I have checked this pledge and agree to sign it",
     sign: "Sign the pledge",
     errors: {
       titles: "Choose at least one title",

@@ -3,6 +3,7 @@ import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import type { Visit } from "../../frame/page.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
+import { type Consent, readConsent } from "../../frame/pure/consent.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
@@ -47,24 +48,30 @@ export const signPledge =
     if (!home) throw new NotFound("alliance");
     const [pledge, usual] = await Promise.all([find(), targetsFor(world, year, unit, home)]);
     const open = registration(year, pledge, dayOf(clock.now())) !== "over";
-    const ask = (typed: RegisterForm, errors: readonly RegisterError[] = []) =>
+    const ask = (typed: RegisterForm, consent: Consent, errors: readonly RegisterError[] = []) =>
       show(
         RegisterPage({
           ...{ frame, year, unit, person, pledge, errors },
+          consent,
           ...{ form: typed, usual },
         }),
-        errors.length > 0 ? 422 : 200,
+        errors.length > 0 || consent === "missing" ? 422 : 200,
       );
     if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
       return show(
         RegistrationPage({ frame, year, unit, pledge, open }),
         method === "POST" && !pledge?.signed ? 409 : 200,
       );
-    if (method === "GET") return ask(formOf(pledge, usual, frame.language));
+    if (method === "GET") {
+      const prefilled = formOf(pledge, usual);
+      return ask(prefilled, prefilled.titles.length > 0 ? "asked" : "not-asked");
+    }
 
     const typed = typedRegistration(form);
     const read = readRegistration(typed);
-    if (read.outcome === "incomplete") return ask(typed, read.errors);
+    const consent = readConsent(form);
+    if (read.outcome === "incomplete") return ask(typed, consent, read.errors);
+    if (consent === "missing") return ask(typed, consent);
     const by = { personId: person.id, name: person.name, position: read.position };
     for (let attempt = 1; ; attempt += 1) {
       const before = attempt === 1 ? pledge : await find();

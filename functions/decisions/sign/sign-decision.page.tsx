@@ -1,7 +1,8 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
 import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
+import { untickedError } from "../../frame/parts/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import {
@@ -38,9 +39,11 @@ type Props = {
   /** What the signer's passkey has to answer, where there is one; and whether it just did not. */
   readonly proof?: AskedProof;
   readonly unproven?: boolean;
+  /** The form was submitted without the choice to sign. */
+  readonly unticked?: boolean;
 };
 
-/** The decision as it will be, what signing it does, and the one button that signs. */
+/** The decision as it will be, what signing it does, and the choice to sign. */
 export const SignDecisionPage = (props: Props) => {
   const { frame, decision, season, paper, gone, changed, proof } = props;
   const { language } = frame;
@@ -66,8 +69,10 @@ export const SignDecisionPage = (props: Props) => {
       </Layout>
     );
   }
+  const errors = props.unticked === true ? [untickedError("action", language)] : [];
   return (
     <Layout frame={frame} title={words.title} {...(proof && { script: "passkey" })}>
+      <ErrorSummary language={language} errors={errors} />
       <PageHead title={words.title} over={season} lead={words.asks(due)} />
       {props.unproven === true && <PasskeyRefused language={language} />}
       {changed && (
@@ -101,18 +106,23 @@ export const SignDecisionPage = (props: Props) => {
         class="confirm"
         method="post"
         action={pathOf(frame)}
-        {...(proof && askingForPasskey(language))}
+        {...(proof && askingForPasskey(language, "sign"))}
       >
         <h2>{words.actTitle}</h2>
         <p>{words.consequence}</p>
         <p>{words.notYet}</p>
         <HiddenNonce frame={frame} />
         <input type="hidden" name="shown" value={props.shown} />
+        <CheckboxField
+          language={language}
+          name="action"
+          value="sign"
+          label={words.choice}
+          errors={errors}
+        />
         {proof && <PasskeyFields language={language} proof={proof} />}
         <div class="acts">
-          <Button kind="agree" name="action" value="sign">
-            {words.act}
-          </Button>
+          <Button kind="agree">{words.act}</Button>
         </div>
       </form>
     </Layout>

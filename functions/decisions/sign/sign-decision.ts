@@ -62,7 +62,9 @@ export const signDecision =
       return show(LinkProblemPage({ frame, why: followed.why, contact: undefined }), 410);
     }
     const posted = method === "POST";
-    if (posted && form.getAll("action").join() !== "sign") throw new InvalidInput("action");
+    const unticked = posted && !form.has("action");
+    if (posted && !unticked && form.getAll("action").join() !== "sign")
+      throw new InvalidInput("action");
     const here = `/sign/${token}`;
     const { decision } = followed;
     const season = (await registry.season(decision.seasonId))?.name ?? decision.seasonId;
@@ -88,7 +90,8 @@ export const signDecision =
       const shown = draft ? writeShown(draft) : "";
       const facts = { frame, decision, season, paper, shown, gone, frozen, own, changed };
       const asked = allow.length > 0 ? { proof, unproven } : {};
-      return show(SignDecisionPage({ ...facts, ...asked }), changed || unproven ? 409 : 200);
+      const status = changed || unproven ? 409 : unticked ? 422 : 200;
+      return show(SignDecisionPage({ ...facts, ...asked, unticked }), status);
     };
     if (!posted) return signable();
 
@@ -96,6 +99,7 @@ export const signDecision =
     if (!seen) throw new InvalidInput("shown");
     if (!draft || frozen.length > 0 || own.length > 0) return signable(["list"]);
     if (draft.digest !== seen.digest) return signable(changedParts(seen, draft));
+    if (unticked) return signable();
     const answer = form.getAll("proof").join();
     const proven =
       allow.length > 0 && (await world.passkeys.prove(link.personId, answer, proof.challenge));

@@ -47,6 +47,7 @@ export const signWords = catalogue({
       "Hệ thống cấp số và ngày, đóng dấu, ký số và lưu trữ quyết định; kết quả được ghi vào từng hồ sơ và mọi người có liên quan được báo qua thư. Quyết định đã ban hành không sửa được; muốn thay đổi phải có quyết định mới.",
     notYet:
       "Nếu chưa muốn ký, chỉ cần đóng trang này và trao đổi với Ban Tổ chức cán bộ. Không có gì được ban hành khi ông/bà chưa ký.",
+    choice: "Tôi đã đọc và đồng ý ký quyết định này",
     act: "Ký quyết định",
     signedTitle: "Quyết định đã được ký",
     signedBy: (name: string, at: string) =>
@@ -115,6 +116,7 @@ export const signWords = catalogue({
       "The system allocates number and date, seals, signs digitally and archives the decision; every nomination gets its result and everybody concerned is told by mail. An issued decision is never changed; a change needs a new decision.",
     notYet:
       "If you would rather not sign yet, close this page and talk to the appraisal desk. Nothing is issued until you sign.",
+    choice: "I have read this decision and agree to sign it",
     act: "Sign the decision",
     signedTitle: "The decision is signed",
     signedBy: (name: string, at: string) =>

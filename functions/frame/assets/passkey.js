@@ -53,7 +53,8 @@ document.querySelectorAll("form[data-passkey]").forEach((form) => {
   const { proof, made } = form.elements;
   form.addEventListener("submit", async (event) => {
     const { submitter } = event;
-    const needed = form.dataset.passkey === "" || form.dataset.passkey === submitter?.value;
+    const chosen = [submitter, ...form.querySelectorAll("input:checked")].map((one) => one?.value);
+    const needed = form.dataset.passkey === "" || chosen.includes(form.dataset.passkey);
     if (!needed || form.dataset.ready === "yes") return;
     event.preventDefault();
     try {

@@ -6,7 +6,7 @@ export const assetPaths = {
   upload: "/assets/upload.fc0340e3545a.js",
   compare: "/assets/compare.6f8089610714.js",
   back: "/assets/back.5a34af712db1.js",
-  passkey: "/assets/passkey.629563bf8840.js",
+  passkey: "/assets/passkey.4bc9e4dadc08.js",
   icon: "/assets/icon.aada8e02ac8a.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

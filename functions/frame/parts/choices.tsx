@@ -19,10 +19,12 @@ type Props = FieldProps & {
   readonly value?: string | undefined;
   /** Side by side where there is room: for two to four short answers. */
   readonly inline?: boolean;
+  /** The browser asks for a choice before it submits the form. */
+  readonly required?: boolean;
 };
 
 /** One of a few, all in sight. The first choice carries the group's id, where an error link lands. */
-export const RadioGroup = ({ options, value, inline = false, ...field }: Props) => (
+export const RadioGroup = ({ options, value, inline = false, required, ...field }: Props) => (
   <fieldset
     class={errorOf(field) === undefined ? "field" : "field wrong"}
     {...described(field)}
@@ -44,6 +46,7 @@ export const RadioGroup = ({ options, value, inline = false, ...field }: Props) 
               name={field.name}
               value={option.value}
               checked={option.value === value}
+              required={required}
               aria-describedby={option.hint === undefined ? undefined : `${id}-about`}
             />
             <label for={id}>{option.label}</label>

@@ -2,6 +2,7 @@ import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Frame } from "../pure/frame.ts";
 import { kitWords } from "../words/kit.words.ts";
+import { numberWords } from "../words/numbers.words.ts";
 
 /** What is wrong with one field, in words for the person who filled it in. */
 export type FieldError = { readonly field: string; readonly message: string };
@@ -21,9 +22,13 @@ export const errorOf = ({ errors, name }: Pick<FieldProps, "errors" | "name">) =
   errors?.find(({ field }) => field === name)?.message;
 
 /** The attributes by which a control is joined to its hint and its error. */
-export const described = (field: FieldProps) => {
+export const described = (field: FieldProps, understood = false) => {
   const error = errorOf(field);
-  const by = [field.hint && `${field.name}-hint`, error && `${field.name}-error`].filter(Boolean);
+  const by = [
+    field.hint && `${field.name}-hint`,
+    error && `${field.name}-error`,
+    understood && `${field.name}-understood`,
+  ].filter(Boolean);
   return {
     ...(by.length > 0 && { "aria-describedby": by.join(" ") }),
     ...(error !== undefined && { "aria-invalid": "true" as const }),
@@ -77,6 +82,8 @@ type Props = FieldProps & {
   readonly maxlength?: number;
   /** How long an answer is expected to be; a year is `short`. */
   readonly width?: "short" | "medium" | "full";
+  /** How the server read the value, shown below the control. */
+  readonly understood?: string | undefined;
 };
 
 /** One line to type. What was typed stays when the form comes back with errors. */
@@ -87,6 +94,7 @@ export const TextField = ({
   inputmode,
   autocomplete,
   maxlength,
+  understood,
   ...field
 }: Props) => (
   <Field {...field}>
@@ -99,8 +107,13 @@ export const TextField = ({
       inputmode={inputmode}
       autocomplete={autocomplete}
       maxlength={maxlength}
-      {...described(field)}
+      {...described(field, understood !== undefined)}
     />
+    {understood !== undefined && (
+      <p class="hint" id={`${field.name}-understood`}>
+        {numberWords[field.language].understood(understood)}
+      </p>
+    )}
   </Field>
 );
 
@@ -138,17 +151,27 @@ export const SelectField = ({ options, value, ...field }: SelectFieldProps) => (
   </Field>
 );
 
-type CheckboxFieldProps = FieldProps & { readonly value?: string; readonly checked?: boolean };
+type CheckboxFieldProps = FieldProps & {
+  readonly value?: string;
+  readonly checked?: boolean;
+  /** The posted name, where several forms of a page share it and `name` is only the id. */
+  readonly postedAs?: string;
+};
 
 /** Something to tick: posted as `value` (`yes` unless it says otherwise) or not at all. */
-export const CheckboxField = ({ value = "yes", checked = false, ...field }: CheckboxFieldProps) => (
+export const CheckboxField = ({
+  value = "yes",
+  checked = false,
+  postedAs,
+  ...field
+}: CheckboxFieldProps) => (
   <div class={errorOf(field) === undefined ? "field" : "field wrong"}>
     <FieldMessage {...field} />
     <div class="choice">
       <input
         type="checkbox"
         id={field.name}
-        name={field.name}
+        name={postedAs ?? field.name}
         value={value}
         checked={checked}
         {...described(field)}

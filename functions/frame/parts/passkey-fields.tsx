@@ -6,8 +6,8 @@ import { Notice } from "./notice.tsx";
 export type AskedProof = { readonly challenge: string; readonly allow: readonly string[] };
 
 /**
- * What makes a form ask for a passkey before it is sent. `on` is the value of the one button that needs it;
- * empty for every button.
+ * What makes a form ask for a passkey before it is sent. `on` is the value of the one button or choice
+ * that needs it; empty for every submission.
  */
 export const askingForPasskey = (language: Language, on = "") => ({
   "data-passkey": on,

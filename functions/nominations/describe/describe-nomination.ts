@@ -8,6 +8,7 @@ import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { numberWords } from "../../frame/words/numbers.words.ts";
 import type { World } from "../../world.ts";
 import { changeDraft } from "../change-draft.ts";
 import { detailsOf, editableFields, mayEdit } from "../editing.rules.ts";
@@ -29,7 +30,7 @@ import {
   readEarlierAwards,
   withLastReport,
 } from "./report.rules.ts";
-import { figuresAsked, unreadableFigures } from "./reported-figures.rules.ts";
+import { figuresAsked, unreadableFigures, withoutAmbiguous } from "./reported-figures.rules.ts";
 
 type Describing = Pick<World, "clock" | "digester" | "nominations" | "registry">;
 
@@ -73,8 +74,9 @@ const keep = async (
   const { digester } = world;
   const { form } = visit;
   const answers = readAnswers(form, outline, answersOf(nomination, year));
+  const report = withoutAmbiguous(outline, answers, answersOf(nomination, year));
   const composed = new URLSearchParams([...form]);
-  composed.set("achievements", achievementsIn(outline, answers));
+  composed.set("achievements", achievementsIn(outline, report));
   const earlier = readEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
   const { typed, errors } = readDetails(composed, detailsOf(nomination));
@@ -89,7 +91,7 @@ const keep = async (
   const kept = {
     ...typed,
     ...Object.fromEntries(tooLong.map((field) => [field, detailsOf(nomination)[field]])),
-    ...(!tooLong.includes("achievements") && { report: answers }),
+    ...(!tooLong.includes("achievements") && { report }),
   };
   const changed = await changeDraft(world)(nomination.id, async (now) => {
     const change = describe(now, kept, by);
@@ -99,7 +101,10 @@ const keep = async (
   });
   const there = `/nominations/${nomination.id}`;
   if (changed.outcome === "sealed") return seeOther(`${there}?said=sealed`);
-  if (errors.length > 0 || (part === "figures" && unreadable(asked, answers).length > 0)) {
+  const hasFigureProblem = unreadable(asked, answers).some(
+    ({ field, ambiguous }) => part === "figures" || (ambiguous !== undefined && form.has(field)),
+  );
+  if (errors.length > 0 || hasFigureProblem) {
     return showForm(world, visit, {
       nomination: changed.nomination,
       asked,
@@ -147,7 +152,9 @@ const showForm = async (
   const part = partNamed((method === "POST" ? form : query).get("part"), parts);
   const shown = answers ?? (await suggested(world, nomination, year));
   const words = describeWords[frame.language];
-  const wrong = part === "figures" ? unreadable(asked, shown) : [];
+  const wrong = unreadable(asked, shown).filter(
+    ({ field }) => part === "figures" || form.has(field),
+  );
   return show(
     DescribeNominationPage({
       ...{ frame, nomination, typed, outline, part, parts },
@@ -161,7 +168,12 @@ const showForm = async (
           field: error.field,
           message: detailErrorSentence(error, frame.language),
         })),
-        ...wrong.map((field) => ({ field, message: words.notNumber })),
+        ...wrong.map(({ field, text, ambiguous }) => ({
+          field,
+          message: ambiguous
+            ? numberWords[frame.language][ambiguous.doubt](text, ambiguous.spellings)
+            : words.notNumber,
+        })),
       ],
       doubts: doubtsIn({ ...typed, report: shown }, dayOf(world.clock.now()), outline),
       known: part === "awards" ? await knownAwards(world, nomination) : [],

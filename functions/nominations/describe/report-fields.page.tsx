@@ -2,7 +2,7 @@ import type { Figure, Outline } from "../../../schemas/catalogue/outlines.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
 import { type FieldError, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { figureText } from "../../frame/pure/typed-numbers.ts";
+import { figureText, parseNumber, reportField } from "../../frame/pure/typed-numbers.ts";
 import { describeWords } from "./describe.words.ts";
 import { figureField, reportedFigures } from "./reported-figures.rules.ts";
 
@@ -67,12 +67,20 @@ const most = 1_000;
 
 type YearProps = Props & { readonly figure: Figure; readonly year: "before" | "now" };
 
+const understoodAs = (text: string, figure: Figure, language: Language): string | undefined => {
+  const read = parseNumber(text, reportField(figure));
+  return read.kind === "number"
+    ? `${figureText(read.value, language)} ${figure.unit[language]}`
+    : undefined;
+};
+
 const YearField = ({ language, answers, errors, figure, year }: YearProps) => (
   <TextField
     language={language}
     name={figureField(figure.key, year)}
     label={describeWords[language].ofYear(year === "now" ? answers.year : answers.year - 1)}
     value={answers.figures[figure.key]?.[year]}
+    understood={understoodAs(answers.figures[figure.key]?.[year] ?? "", figure, language)}
     errors={errors}
     width="short"
     inputmode={figure.money ? "decimal" : "numeric"}

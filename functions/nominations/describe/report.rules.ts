@@ -1,8 +1,8 @@
 import type { Outline, Question } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { type Bilingual, Line, Prose } from "../../../schemas/primitives.ts";
+import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { figureText } from "../../frame/pure/typed-numbers.ts";
+import { figureText, numberInput } from "../../frame/pure/typed-numbers.ts";
 import type { Part } from "./parts.rules.ts";
 import { figureField, reportedFigures, type ReportedFigure } from "./reported-figures.rules.ts";
 
@@ -38,7 +38,7 @@ export const readAnswers = (
   };
 };
 
-const lineOf = (text: string | null): string => Line.parse(text ?? "").slice(0, 60);
+const lineOf = (text: string | null): string => numberInput(text ?? "").slice(0, 60);
 
 /** The earlier awards that a form has: those ticked of the register, and others below; nothing if it asks for none. */
 export const readEarlierAwards = (form: URLSearchParams): string | undefined => {

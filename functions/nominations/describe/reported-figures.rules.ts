@@ -5,7 +5,12 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Workers } from "../../../schemas/session.ts";
 import type { TypedFigure, TypedReport } from "../../../schemas/typed-report.ts";
 import { inForce } from "../../frame/pure/dates.ts";
-import { readNumber } from "../../frame/pure/typed-numbers.ts";
+import {
+  type AmbiguousNumber,
+  parseNumber,
+  readNumber,
+  reportField,
+} from "../../frame/pure/typed-numbers.ts";
 import { type DoubtfulFigure, doubtfulFigures } from "./figures.rules.ts";
 
 /** A figure of a report as numbers; money in millions of đồng. Undefined where nothing readable stands. */
@@ -56,19 +61,45 @@ export const workersIn = (typed: TypedReport["figures"]): Workers | undefined =>
 /** Whoever types more has typed something else. */
 const mostWorkers = 1_000_000;
 
-/** Figures in which something stands that is no number, by the names of their fields. */
+/** A figure that is no number, or has two meanings. */
+export type FigureProblem = {
+  readonly field: string;
+  readonly text: string;
+  readonly ambiguous?: AmbiguousNumber;
+};
+
+/** The figures that the officer has to type again. */
 export const unreadableFigures = (
   { figures }: Outline,
   typed: TypedReport["figures"],
-): readonly string[] =>
+): readonly FigureProblem[] =>
   figures.flatMap((figure) =>
-    (["now", "before"] as const).flatMap((year) => {
+    (["now", "before"] as const).flatMap((year): FigureProblem[] => {
       const text = typed[figure.key]?.[year] ?? "";
-      return text !== "" && readNumber(text, figure) === undefined
-        ? [figureField(figure.key, year)]
-        : [];
+      const field = figureField(figure.key, year);
+      const read = parseNumber(text, reportField(figure));
+      if (read.kind === "ambiguous") return [{ field, text, ambiguous: read }];
+      return read.kind === "invalid" ? [{ field, text }] : [];
     }),
   );
+
+/** The report to store. An ambiguous input leaves the stored figure as it is, so no paper prints a guess. */
+export const withoutAmbiguous = (
+  { figures }: Outline,
+  typed: TypedReport,
+  stored: TypedReport,
+): TypedReport => {
+  const settled = figures.flatMap((figure) => {
+    const input = typed.figures[figure.key];
+    if (!input) return [];
+    const settle = (year: keyof TypedFigure) =>
+      parseNumber(input[year], reportField(figure)).kind === "ambiguous"
+        ? (stored.figures[figure.key]?.[year] ?? "")
+        : input[year];
+    return [[figure.key, { now: settle("now"), before: settle("before") }] as const];
+  });
+  return { ...typed, figures: { ...typed.figures, ...Object.fromEntries(settled) } };
+};
 
 /** The name of the field for a figure of a year. */
 export const figureField = (key: string, year: keyof TypedFigure): string =>

@@ -1,9 +1,11 @@
 import { type DrawnSlot, drawnSlots } from "../../../schemas/catalogue/slots.ts";
 import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
 import { Button } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
+import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
+import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
+import type { Consent } from "../../frame/pure/consent.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import { reportWords } from "./report.words.ts";
@@ -18,14 +20,16 @@ type Props = {
   readonly seen: string;
   readonly standing: "done" | "open" | "sealed" | "unfinished";
   readonly changed: boolean;
+  readonly consent: Consent;
 };
 
-/** Both papers in full for the head of the unit, and the one button that confirms them. */
+/** Both papers in full for the head of the unit, and the choice to confirm them. */
 export const ConfirmReportPage = (props: Props) => {
-  const { frame, unit, by, papers, seen, standing, changed } = props;
+  const { frame, unit, by, papers, seen, standing, changed, consent } = props;
   const words = reportWords[frame.language].link;
   return (
     <Layout frame={frame} title={words.title}>
+      <ErrorSummary language={frame.language} errors={consentErrors(consent, frame.language)} />
       {standing === "done" && (
         <Notice kind="done" title={words.doneTitle}>
           <p>{words.done(by)}</p>
@@ -58,6 +62,7 @@ export const ConfirmReportPage = (props: Props) => {
           <HiddenNonce frame={frame} />
           <input type="hidden" name="seen" value={seen} />
           <p>{words.wrong(by)}</p>
+          <ConsentField language={frame.language} label={words.choice} consent={consent} />
           <Button kind="agree">{words.act}</Button>
         </form>
       )}

@@ -15,6 +15,7 @@ import {
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
+import { readConsent } from "../../frame/pure/consent.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -51,12 +52,13 @@ export const confirmReport =
     if (method === "GET") return showReport(world, frame, nomination);
     const facts = await readPaperFacts(world)(nomination);
     if (mayEdit(nomination) && missingInReport(facts).length === 0) {
+      if (readConsent(form) === "missing") return showReport(world, frame, nomination, "unticked");
       const { name: by, email } = nomination.head;
       const done = await keepPapers(world)(nomination, {
         ...{ seen: form.get("seen") ?? "", actor: { kind: "body", name: by } },
         confirmed: { by, email, at: world.clock.now() },
       });
-      if (done.outcome === "changed") return showReport(world, frame, done.nomination, true);
+      if (done.outcome === "changed") return showReport(world, frame, done.nomination, "changed");
       if (done.outcome === "kept") await tellOfficers(world, done.nomination, by);
     }
     return seeOther(pathOf(frame));
@@ -79,7 +81,7 @@ const showReport = async (
   world: Confirming,
   frame: Visit["frame"],
   nomination: Nomination,
-  changed = false,
+  refusal?: "changed" | "unticked",
 ): Promise<Reply> => {
   const [facts, all] = await Promise.all([
     readPaperFacts(world)(nomination),
@@ -92,14 +94,17 @@ const showReport = async (
       : missingInReport(facts).length > 0
         ? "unfinished"
         : "open";
+  const changed = refusal === "changed";
+  const unticked = refusal === "unticked" && standing === "open";
   return show(
     ConfirmReportPage({
       ...{ frame, standing, changed, papers: papersOf(facts) },
+      consent: unticked ? "missing" : "asked",
       unit: facts.owner.name,
       by: nomination.head?.askedBy ?? "",
       seen: textOf(nomination, world.digester),
     }),
-    changed ? 409 : 200,
+    changed ? 409 : unticked ? 422 : 200,
   );
 };
 

@@ -60,6 +60,7 @@ export const reportWords = catalogue({
         `${by} đã soạn báo cáo thành tích và tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Việc này thay cho chữ ký.`,
       wrong: (by: string) =>
         `Có chỗ chưa đúng? Đừng xác nhận; xin báo ${by} sửa. Đường dẫn này luôn mở bản mới nhất.`,
+      choice: "Tôi đã đọc và xác nhận nội dung hai giấy tờ là đúng",
       act: "Xác nhận hai giấy tờ",
       doneTitle: "Đã xác nhận",
       done: (by: string) =>
@@ -128,6 +129,7 @@ export const reportWords = catalogue({
         `${by} has prepared the achievement report and the submission letter of ${unit}. You are its head: if they are right, confirm them at the end of the page. This takes the place of your signature.`,
       wrong: (by: string) =>
         `Something is wrong? Do not confirm, but tell ${by}. This link always shows the newest text.`,
+      choice: "I have read both papers and confirm that they are correct",
       act: "Confirm both papers",
       doneTitle: "Confirmed",
       done: (by: string) =>

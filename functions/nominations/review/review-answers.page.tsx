@@ -69,6 +69,15 @@ export const ReviewAnswers = (props: Props) => {
               width="short"
             />
           )}
+          <CheckboxField
+            language={language}
+            name="approval"
+            postedAs="answer"
+            value="approve"
+            label={words.approve.choice}
+            checked={props.typed["answer"] === "approve"}
+            errors={props.errors}
+          />
         </AnswerForm>
       )}
       <AnswerForm
@@ -136,7 +145,11 @@ const AnswerForm = ({ frame, typed, answer, words, then, children }: FormProps) 
       <p>{then}</p>
       {children}
       <div class="acts">
-        <Button kind={kinds[answer]} name="answer" value={answer}>
+        {/* Returning and rejecting need a typed reason; approving needs its box ticked. */}
+        <Button
+          kind={kinds[answer]}
+          {...(answer !== "approve" && { name: "answer", value: answer })}
+        >
           {words.act}
         </Button>
       </div>

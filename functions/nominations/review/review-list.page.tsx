@@ -2,10 +2,12 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import { Button, ButtonLink } from "../../frame/parts/button.tsx";
 import { CheckboxGroup } from "../../frame/parts/choices.tsx";
+import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
 import { ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
+import type { Consent } from "../../frame/pure/consent.ts";
 import { dayOf, longDate } from "../../frame/pure/dates.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { reviewListWords } from "./review-list.words.ts";
@@ -25,6 +27,8 @@ type Props = {
   readonly refused?: readonly string[];
   readonly problem?: "nobody" | "score";
   readonly score?: string;
+  /** Asked for when the server, not the reviewer, has ticked the people. */
+  readonly consent: Consent;
   /** Where the answer before this list is shown. */
   readonly done?: string | undefined;
 };
@@ -63,12 +67,13 @@ export const ReviewListPage = (props: Props) => {
   );
 };
 
-const errorsOf = ({ frame: { language }, problem }: Props) => {
-  if (problem === undefined) return [];
-  return problem === "nobody"
+const errorsOf = ({ frame: { language }, problem, consent }: Props) => [
+  ...(problem === "nobody"
     ? [{ field: "approve", message: reviewListWords[language].nobody }]
-    : [{ field: "score", message: reviewWords[language].errors.score }];
-};
+    : []),
+  ...(problem === "score" ? [{ field: "score", message: reviewWords[language].errors.score }] : []),
+  ...consentErrors(consent, language),
+];
 
 const Outcome = ({ frame, matter, ticked, refused }: Props) => {
   if (!refused) return null;
@@ -162,6 +167,7 @@ const People = (props: Part) => {
         />
       )}
       <p id="agree">{words.then(nextStage(first.nomination, first.stage.stage, language) ?? "")}</p>
+      <ConsentField language={language} label={words.choice} consent={props.consent} />
       <div class="acts">
         <Button kind="agree">{words.act}</Button>
       </div>

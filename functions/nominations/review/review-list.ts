@@ -16,6 +16,7 @@ import {
 import { given } from "../../frame/given.ts";
 import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
+import { readConsent } from "../../frame/pure/consent.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
@@ -54,11 +55,11 @@ export const reviewList =
     const { works, answered } = matter;
     const ids = works.map(({ nomination }) => nomination.id);
     if (method === "GET") {
-      // Whoever was left out once is not approved by a second click.
-      const ticked = answered === 0 || query.get("ticked") === "all" ? ids : [];
+      const ticked = query.get("ticked") === "all" ? ids : [];
+      const consent = ticked.length > 0 ? "asked" : "not-asked";
       const after = query.get("after") ?? "";
       const done = readPlace(...after.split("/")) && `${listAbove(frame)}/${after}`;
-      return show(ReviewListPage({ frame, matter, ticked, done }));
+      return show(ReviewListPage({ frame, matter, ticked, done, consent }));
     }
     const ticked = ids.filter((id) => form.getAll("approve").includes(id));
     const [first] = works;
@@ -68,9 +69,16 @@ export const reviewList =
       ["answer", "approve"],
       ...(score === null ? [] : [["score", score] as const]),
     ]);
+    const consent = readConsent(form);
     if (read.outcome !== "complete" || ticked.length === 0) {
       const problem = ticked.length === 0 ? "nobody" : "score";
-      return show(ReviewListPage({ frame, matter, ticked, problem, score: score ?? "" }), 422);
+      return show(
+        ReviewListPage({ frame, matter, ticked, problem, consent, score: score ?? "" }),
+        422,
+      );
+    }
+    if (consent === "missing") {
+      return show(ReviewListPage({ frame, matter, ticked, consent, score: score ?? "" }), 422);
     }
     const chosen = works.filter(({ nomination }) => ticked.includes(nomination.id));
     const { left, refused } = await approveAll(world, chosen, read.review);
@@ -80,6 +88,7 @@ export const reviewList =
     return show(
       ReviewListPage({
         ...{ frame, ticked: left, refused, score: score ?? "" },
+        consent,
         matter: { ...matter, works: rest, answered: answered + gone.size },
       }),
       refused.length > 0 ? 409 : 200,

@@ -96,7 +96,7 @@ export const readReview = (
       return rejection(typed);
     case undefined:
     case "":
-      return incomplete(typed, [{ field: "answer", problem: "choose" }]);
+      return incomplete(typed, [{ field: "approval", problem: "choose" }]);
     default:
       return { outcome: "not-offered", typed };
   }

@@ -30,6 +30,7 @@ export const reviewWords = catalogue({
           : `Hồ sơ chuyển ngay sang bước “${next}”. Không rút lại được ý kiến này.`,
       score: "Điểm thẩm định",
       scoreHint: "Số nguyên từ 0 đến 100, ví dụ: 87.",
+      choice: "Tôi đã xem và đồng ý với hồ sơ này",
       act: "Đồng ý với hồ sơ",
     },
     giveBack: {
@@ -53,7 +54,8 @@ export const reviewWords = catalogue({
     notOffered: "Nội dung vừa gửi có điều mà trang này không cho chọn, nên chưa có gì được ghi.",
     notOfferedNext: "Những gì đã điền hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     errors: {
-      choose: "Chọn một ý kiến: đồng ý, trả lại hoặc không đồng ý",
+      choose:
+        "Chưa có gì được ghi. Chọn một ý kiến: đánh dấu ô đồng ý, hoặc trả lại, hoặc không đồng ý",
       score: "Điểm thẩm định phải là số nguyên từ 0 đến 100, ví dụ: 87",
       "nothing-to-mend": "Đánh dấu ít nhất một mục cần bổ sung",
       "reason-missing": (part: string) => `Ghi điều cần bổ sung ở “${part}”`,
@@ -127,6 +129,7 @@ export const reviewWords = catalogue({
           : `The nomination moves on to “${next}” at once. This cannot be taken back.`,
       score: "Appraised score",
       scoreHint: "A whole number from 0 to 100, for example 87.",
+      choice: "I have read this dossier and approve it",
       act: "Approve the dossier",
     },
     giveBack: {
@@ -150,7 +153,8 @@ export const reviewWords = catalogue({
     notOffered: "What was sent holds something this page does not offer, so nothing was recorded.",
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
-      choose: "Choose an answer: approve, return or reject",
+      choose:
+        "Nothing was recorded. Choose an answer: tick the box to approve, or return or reject",
       score: "The appraised score must be a whole number from 0 to 100, for example 87",
       "nothing-to-mend": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,

@@ -1,7 +1,8 @@
 import type { Joining } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
+import { untickedError } from "../../frame/parts/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
@@ -27,6 +28,8 @@ type Props = AdmitView & {
   readonly officers: readonly string[];
   readonly errors?: readonly AdmitError[];
   readonly changed?: boolean;
+  /** The form was submitted without the choice to confirm. */
+  readonly unticked?: boolean;
 };
 
 /** Who asks for what; to be corrected and confirmed, or refused with a reason. */
@@ -34,10 +37,13 @@ export const AdmitPage = (props: Props) => {
   const { frame, joining, form, twin, errors = [], changed } = props;
   const { language } = frame;
   const words = admitWords[language];
-  const mistakes = errors.map((error) => ({
-    field: error === "alliance" ? "name" : error,
-    message: words.errors[error],
-  }));
+  const mistakes = [
+    ...errors.map((error) => ({
+      field: error === "alliance" ? "name" : error,
+      message: words.errors[error],
+    })),
+    ...(props.unticked === true ? [untickedError("answer", language)] : []),
+  ];
   const day = (instant: string) => longDate(dayOf(instant), language);
   const field = (name: keyof AdmitForm) => ({
     ...{ language, name, label: words[name], value: form[name], errors: mistakes },
@@ -61,10 +67,15 @@ export const AdmitPage = (props: Props) => {
         <TextField {...field("place")} maxlength={200} optional />
         {twin && <Twin {...props} twin={twin} />}
         <p>{words.consequence}</p>
+        <CheckboxField
+          language={language}
+          name="answer"
+          value="confirmed"
+          label={words.choice}
+          errors={mistakes}
+        />
         <div class="acts">
-          <Button kind="agree" name="answer" value="confirmed">
-            {twin ? words.confirmOfficer : words.confirm}
-          </Button>
+          <Button kind="agree">{twin ? words.confirmOfficer : words.confirm}</Button>
         </div>
       </form>
       {/* A form of its own: the enter key after the reason must not confirm. */}

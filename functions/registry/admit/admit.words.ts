@@ -22,6 +22,7 @@ export const admitWords = catalogue({
     different: "Nếu là hai đơn vị khác nhau, hãy sửa tên hoặc mã số ở trên cho khác rồi xác nhận.",
     consequence:
       "Xác nhận thì hợp tác xã nộp được hồ sơ ngay, và tên của ông/bà được ghi vào nhật ký.",
+    choice: "Tôi đã kiểm tra và xác nhận đề nghị này",
     confirm: "Xác nhận hợp tác xã",
     confirmOfficer: "Xác nhận người này làm cán bộ",
     refuseTitle: "Không xác nhận được?",
@@ -65,6 +66,7 @@ export const admitWords = catalogue({
     noOfficers: "It has no officer yet.",
     different: "If these are two units, change name or number above, then confirm.",
     consequence: "Then the cooperative can submit at once. Your name goes into the log.",
+    choice: "I have checked this request and confirm it",
     confirm: "Confirm the cooperative",
     confirmOfficer: "Confirm this person as officer",
     refuseTitle: "Cannot confirm it?",

@@ -53,14 +53,18 @@ export const answerRequest =
     }
     const given = form.getAll("answer").join();
     const asked = formOfUnit(unit);
+    const unticked = method === "POST" && given === "";
     const typed =
-      given === "confirmed" ? typedAdmit(form) : { ...asked, reason: typedAdmit(form).reason };
+      given === "confirmed" || (unticked && form.has("name"))
+        ? typedAdmit(form)
+        : { ...asked, reason: typedAdmit(form).reason };
     const { twin, officers } = await known(world, correctedUnit(unit, typed));
     const { version } = unit.joining;
     const seen = `${version} ${twin?.id ?? ""}`;
     const page = { ...view, seen, form: typed, twin, officers: officers.map(({ name }) => name) };
     if (method === "GET") return show(AdmitPage(page));
 
+    if (unticked) return show(AdmitPage({ ...page, unticked }), 422);
     if (given !== "confirmed" && given !== "refused") throw new InvalidInput("answer");
     const alliance: readonly AdmitError[] =
       given === "confirmed" && twin && !isKept(twin) ? ["alliance"] : [];

@@ -164,6 +164,8 @@ export const agreeWords = catalogue({
     actTitle: "Trước khi trả lời",
     check:
       "Xin hỏi trực tiếp người đang giữ vai trò hoặc người đề nghị, không hỏi qua thư, rằng việc này là thật và địa chỉ của người nhận là đúng.",
+    choose: "Ý kiến của ông/bà",
+    send: "Gửi ý kiến",
     refuse: "Không đồng ý",
     states: {
       waiting: { title: "Đang chờ", then: "Chưa có ai trả lời." },
@@ -351,6 +353,8 @@ export const agreeWords = catalogue({
     actTitle: "Before you answer",
     check:
       "Ask the present holder or the proposer in person, not by mail, whether this is real and the address of the next holder is right.",
+    choose: "Your answer",
+    send: "Send the answer",
     refuse: "Do not agree",
     states: {
       waiting: { title: "Waiting", then: "Nobody has answered yet." },

@@ -2,6 +2,7 @@ import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../frame/parts/button.tsx";
+import { RadioGroup } from "../../frame/parts/choices.tsx";
 import { HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
@@ -103,15 +104,20 @@ export const ProposalPage = (props: Props) => {
         <h2>{words.actTitle}</h2>
         <p>{unseated?.check ?? words.check}</p>
         <p>{asked.consequence}</p>
+        <RadioGroup
+          language={language}
+          name="answer"
+          label={words.choose}
+          required
+          options={[
+            { value: "agreed", label: asked.agree },
+            { value: "refused", label: words.refuse },
+          ]}
+        />
         {proof && <PasskeyFields language={language} proof={proof} />}
         <HiddenNonce frame={frame} />
         <div class="acts">
-          <Button kind="agree" name="answer" value="agreed">
-            {asked.agree}
-          </Button>
-          <Button kind="secondary" name="answer" value="refused">
-            {words.refuse}
-          </Button>
+          <Button>{words.send}</Button>
         </div>
       </form>
     </Layout>

@@ -135,6 +135,10 @@ const posted = async (
   const read = readAnswers(paper, [...form.entries()]);
   const { typed } = read;
   const step = form.getAll("step").join();
+  // Showing the ballot here would preselect the answers of the written opinion.
+  if (step === "" && form.get("from") === "opinion") {
+    return seeOther(`${pathOf(frame)}/opinion?unticked=yes`);
+  }
   if (read.outcome === "not-offered" || !["review", "edit", "cast"].includes(step)) {
     return ballot(world, voting, { typed, notOffered: true }, 400);
   }

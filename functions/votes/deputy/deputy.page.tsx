@@ -3,7 +3,8 @@ import type { AbsenceRule } from "../../../schemas/catalogue/absence-rules.ts";
 import type { Session, SessionHead, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../frame/parts/button.tsx";
 import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
+import { untickedError } from "../../frame/parts/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
@@ -130,13 +131,17 @@ type NamedDeputyPageProps = {
   readonly frame: Frame;
   readonly session: SessionHead;
   readonly mandate: Mandate;
+  /** The form was submitted without the choice to withdraw the deputy. */
+  readonly unticked?: boolean;
 };
 
 /** Who votes for a member, and the way to take that back. */
-export const NamedDeputyPage = ({ frame, session, mandate }: NamedDeputyPageProps) => {
+export const NamedDeputyPage = ({ frame, session, mandate, unticked }: NamedDeputyPageProps) => {
   const words = deputyWords[frame.language];
+  const errors = unticked === true ? [untickedError("step", frame.language)] : [];
   return (
     <Layout frame={frame} title={words.namedTitle}>
+      <ErrorSummary language={frame.language} errors={errors} />
       <PageHead title={session.title} over={session.bodyName} />
       <Notice kind="done" title={words.namedTitle}>
         <p>{words.namedLead}</p>
@@ -153,10 +158,15 @@ export const NamedDeputyPage = ({ frame, session, mandate }: NamedDeputyPageProp
       <form method="post" action={pathOf(frame)}>
         <HiddenNonce frame={frame} />
         <input type="hidden" name="mandate" value={mandate.id} />
+        <CheckboxField
+          language={frame.language}
+          name="step"
+          value="take-back"
+          label={words.takeBackChoice}
+          errors={errors}
+        />
         <div class="acts">
-          <Button kind="secondary" name="step" value="take-back">
-            {words.takeBack}
-          </Button>
+          <Button kind="secondary">{words.takeBack}</Button>
         </div>
       </form>
     </Layout>

@@ -29,6 +29,7 @@ export const deputyWords = catalogue({
     namedTitle: "Ông/bà đã cử người thay",
     namedLead:
       "Người thay đã được mời bỏ phiếu qua thư. Đường dẫn của ông/bà chỉ còn dùng để xem trang này.",
+    takeBackChoice: "Tôi rút lại việc cử người thay",
     takeBack: "Tự bỏ phiếu trở lại",
     takeBackLead:
       "Khi tự bỏ phiếu trở lại, đường dẫn của người thay mất hiệu lực ngay và người đó nhận thư báo. Nếu người thay đã bỏ phiếu thì không lấy lại được nữa.",
@@ -78,6 +79,7 @@ export const deputyWords = catalogue({
     until: "As long as the deputy has not voted you may vote in person again.",
     namedTitle: "You have named a deputy",
     namedLead: "The deputy was asked by mail. Your own link now only shows this page.",
+    takeBackChoice: "I withdraw my deputy",
     takeBack: "Vote in person again",
     takeBackLead:
       "If you vote in person again, the deputy’s link is void at once and the deputy is told by mail. Once the deputy has voted it cannot be taken back.",

@@ -74,6 +74,9 @@ const posted = async (world: Parameters<typeof nameDeputy>[0], naming: Naming): 
   const { frame, form } = visit;
   const rule = absenceRuleFor(session);
   const step = form.getAll("step").join();
+  if (step === "" && mandate) {
+    return show(NamedDeputyPage({ frame, session, mandate, unticked: true }), 422);
+  }
   if (step === "take-back") {
     if (!mandate) return seeOther(ballotOf(naming));
     // Another naming may have replaced the one that the form spoke of.

@@ -90,6 +90,7 @@ export const opinionWords = catalogue({
         "Dùng mã này để tự kiểm tra rằng ý kiến của mình được đếm đúng. Không đưa mã cho ai.",
       choice:
         "Nếu đúng, ông/bà xác nhận để bỏ phiếu này ngay. Phiếu được niêm phong và không sửa được nữa.",
+      checked: "Tôi đã so với giấy và xác nhận là đúng",
       confirm: "Đúng, bỏ phiếu này",
       otherwise: "Không đúng, hoặc muốn chọn khác: tự bỏ phiếu",
       back: "Về phiếu bầu",
@@ -193,6 +194,7 @@ export const opinionWords = catalogue({
         "With it you can check that your opinion was counted as it is. Give it to nobody.",
       choice:
         "If it is right you may confirm it, and cast this ballot now. It is sealed and cannot be changed any more.",
+      checked: "I have compared this with my paper and confirm it",
       confirm: "It is right: cast this ballot",
       otherwise: "It is not right, or I choose otherwise: vote in person",
       back: "Back to the ballot",

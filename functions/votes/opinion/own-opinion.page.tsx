@@ -2,7 +2,8 @@ import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { PaperReading } from "../../../schemas/ballots/written-opinion.ts";
 import { Button } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
+import { untickedError } from "../../frame/parts/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
 import type { Frame } from "../../frame/pure/frame.ts";
@@ -27,6 +28,8 @@ type Props = {
   readonly open: boolean;
   /** It was counted, so that its receipt is of use. */
   readonly counted: boolean;
+  /** The form was submitted without the choice to cast it. */
+  readonly unticked: boolean;
 };
 
 /** What was typed in as a member's own, for that member alone: to confirm it, or to vote otherwise. */
@@ -40,8 +43,10 @@ export const OwnOpinionPage = (props: Props) => {
     const choice = choices[answer.choice];
     return answer.choice === "return" ? `${choice}: ${answer.reason}` : choice;
   };
+  const errors = open && props.unticked ? [untickedError("step", frame.language)] : [];
   return (
     <Layout frame={frame} title={own.title}>
+      <ErrorSummary language={frame.language} errors={errors} />
       <PageHead title={own.title} over={session.title} lead={own.lead} />
       <SummaryList
         rows={[
@@ -71,11 +76,17 @@ export const OwnOpinionPage = (props: Props) => {
         <form method="post" action={ballot}>
           <HiddenNonce frame={frame} />
           <HiddenAnswers answers={reading.answers} />
+          <input type="hidden" name="from" value="opinion" />
           <p>{own.choice}</p>
+          <CheckboxField
+            language={frame.language}
+            name="step"
+            value="cast"
+            label={own.checked}
+            errors={errors}
+          />
           <div class="acts">
-            <Button kind="agree" name="step" value="cast">
-              {own.confirm}
-            </Button>
+            <Button kind="agree">{own.confirm}</Button>
           </div>
         </form>
       ) : null}

@@ -54,6 +54,7 @@ export const showOwnOpinion =
         enteredBy: await nameOf(entered.by),
         comparedBy: ready !== undefined && compared ? await nameOf(compared.by) : undefined,
         open: outcome === "open",
+        unticked: query.has("unticked"),
         counted: outcome === "compared",
       }),
     );

@@ -99,7 +99,7 @@ export const askHead = async (
 const confirmReport = async (home: string, link: string) => {
   const head = visitor(home);
   const report = await head.open(link);
-  const confirmed = await head.send(report, act(report, link));
+  const confirmed = await head.send(report, act(report, link), { consent: "yes" });
   if (!confirmed.text.includes("Đã xác nhận")) throw new Error(`not confirmed: ${confirmed.text}`);
 };
 

@@ -64,6 +64,23 @@ describe("registering for a campaign", () => {
     expect((await campaign.pledgeOf("htx-po-ko"))!.targets[0]!.figure).toBe(3000.5);
   });
 
+  it("queries an ambiguous figure at its field, and signs nothing", async () => {
+    const page = await campaign.byLink("an-kon-tum", { ...registering, "figure-0": "1,500" });
+    expect(page.status).toBe(422);
+    expect(parse(page.html).getElementById("figure-0-error")?.textContent).toContain("“1500”");
+    expect(await campaign.pledgeOf("lm-kon-tum")).toBeUndefined();
+  });
+
+  it("signs a prefilled form only when its box is ticked", async () => {
+    const prefilled = { ...registering, consentAsked: "yes" };
+    const page = await campaign.byLink("an-kon-tum", prefilled);
+    expect([page.status, page.html]).toEqual([422, expect.stringContaining('value="Giám đốc"')]);
+    expect(await campaign.pledgeOf("lm-kon-tum")).toBeUndefined();
+    expect((await campaign.byLink("an-kon-tum", { ...prefilled, consent: "yes" })).status).toBe(
+      303,
+    );
+  });
+
   it("is for the unit's own people", async () => {
     await expect(campaign.register("khac", "htx-po-ko", registering)).rejects.toMatchObject({
       name: "NotFound",

@@ -96,6 +96,25 @@ describe("the report of a cooperative, a part a page", () => {
     expect(again.html).toContain('value="35"');
   });
 
+  it("keeps the cells and bullets of a pasted text apart", async () => {
+    const { ask, read } = await officerRoutes();
+    await ask("details", { form: { achievements: "2021\t120\t35\v\uf0b7\tXuất 18 tấn" } });
+    expect((await read()).achievements).toBe("2021 120 35\n• Xuất 18 tấn");
+  });
+
+  it("queries an ambiguous figure, stores no guess, and shows how it read the others", async () => {
+    const { ask, read } = await officerRoutes();
+    const form = { part: "figures", revenue: "1,500", profit: "1.200.000.000", tax: "12 tỷ" };
+    const page = await ask("details", { form });
+    expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("“1500”")]);
+    expect(page.alerts.join()).toContain("“1.200.000.000 đồng”");
+    expect(page.html).toContain('value="1,500"');
+    expect(page.text).toContain("Được hiểu là 12.000 triệu đồng");
+    expect((await read()).achievements).not.toMatch(/Doanh thu|Lợi nhuận/u);
+    await ask("details", { form: { ...form, revenue: "1500", profit: "1.200.000.000 đồng" } });
+    expect((await read()).achievements).toContain("Lợi nhuận: 1.200 triệu đồng");
+  });
+
   it("stays once at a figure in another unit than the year before", async () => {
     const { ask } = await officerRoutes();
     const form = { part: "figures", revenue: "3200000", "revenue-before": "2800" };

@@ -32,6 +32,13 @@ const open = async (visit: number) => {
 
 const look = async (token: string, fields?: [string, string][]) =>
   pageOf(await reviewList(world)(reviewVisit(`${token}/${sent[0]?.listId}`, fields)));
+const lookAllTicked = async (token: string) =>
+  pageOf(
+    await reviewList(world)({
+      ...reviewVisit(`${token}/${sent[0]?.listId}`),
+      query: new URLSearchParams({ ticked: "all" }),
+    }),
+  );
 const placeOf = async (id: string) => placeOfReview((await world.nominations.find(id))!);
 const ofOne = async (token: string, place: string, fields?: Record<string, string>) =>
   pageOf(await reviewDossier(world)(reviewVisit(`${token}/${place}`, fields)));
@@ -51,7 +58,8 @@ describe("a review of everybody on a list", () => {
   it("is told by the one mail of the day, and approves those who stay ticked", async () => {
     expect(asked()).toHaveLength(1);
     const [token = ""] = world.mailedTokens("review");
-    const page = await look(token);
+    expect(ticked(await look(token))).toEqual([]);
+    const page = await lookAllTicked(token);
     expect(page.headings[0]).toBe("30 người chờ ý kiến của ông/bà");
     const paper = page.links.find(({ text }) => text === "submission-letter.pdf")?.href ?? "";
     const [, , , list = "", seen = "", , file = ""] = paper.split("/");
@@ -59,10 +67,20 @@ describe("a review of everybody on a list", () => {
     expect(await openReviewedFile({ ...world, files })(opened)).toMatchObject({ status: 303 });
     expect([ticked(page).length, page.buttons.length]).toEqual([people, 1]);
     expect((await look(token, [])).alerts.join()).toContain("ít nhất một người");
+    const asServed: [string, string][] = [
+      ...ticked(page),
+      ["consentAsked", page.hidden("consentAsked")],
+    ];
+    const unticked = await look(token, asServed);
+    expect([unticked.status, ticked(unticked).length]).toEqual([422, people]);
+    expect(unticked.alerts.join()).toContain("Đánh dấu ô xác nhận");
     expect(world.resumed).toEqual([]);
 
     const [one, other, ...rest] = ticked(page);
-    const twice = await Promise.all([look(token, rest), look(token, rest)]);
+    const twice = await Promise.all([
+      look(token, rest),
+      look(token, [...rest, ["consentAsked", "yes"], ["consent", "yes"]]),
+    ]);
     expect(twice.map(({ status }) => status)).toEqual([303, 303]);
     expect(world.resumed).toHaveLength(people - 2);
     const later = await look(token);
@@ -85,7 +103,7 @@ describe("a review of everybody on a list", () => {
     await open(2);
     expect(asked()).toHaveLength(2);
     const token = world.mailedTokens("review").at(-1) ?? "";
-    const page = await look(token);
+    const page = await lookAllTicked(token);
     expect(page.headings[0]).toBe(`${people - 1} người chờ ý kiến của ông/bà`);
     expect((await look(token, ticked(page))).alerts.join()).toContain("từ 0 đến 100");
     await look(token, [...ticked(page).slice(1), ["score", "90"]]);

@@ -98,6 +98,11 @@ describe("taking it back", () => {
   it("gives the member the vote, and voids the deputy's link", async () => {
     const [first = ""] = deputyTokens("thay@kon-tum.example");
     const mandate = await world.seating.deputy(anId("s", 1), 1, "an-kon-tum");
+    const unticked = await deputyPage("an-kon-tum", { mandate: mandate!.id });
+    expect([unticked.status, unticked.body]).toEqual([
+      422,
+      expect.stringContaining("Đánh dấu ô xác nhận"),
+    ]);
     const stale = await deputyPage("an-kon-tum", { step: "take-back", mandate: "another" });
     expect(stale.status).toBe(409);
     const reply = await deputyPage("an-kon-tum", { step: "take-back", mandate: mandate!.id });
