@@ -28,8 +28,8 @@ const servedBy = (methods: string, path: string): readonly string[] => {
   return methods === "GET" && !onlyFromPages.test(path) ? ["GET", "HEAD"] : [methods];
 };
 
-/** Files of dossiers and empty sheets: no mail links to them. */
-const onlyFromPages = /\{file\}$|\.xlsx$/;
+/** Dossier files, sheets, the submission letter and the old sign-in callback: no email links to them. */
+const onlyFromPages = /\{file\}$|\.xlsx$|\/submission-letter(\.pdf)?$|^\/sign-in\/callback$/;
 
 /**
  * The file that a Lambda is bundled from: its own, or one written into a folder that takes an event out of

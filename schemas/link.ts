@@ -52,6 +52,8 @@ export const Link = z.object({
   organisationId: Slug,
   email: z.email(),
   dossierHash: Digest.optional(),
+  /** `{nomination}/{visit}-{dossier hash}`, when a link to a reviewer's list was emailed about one review only. */
+  soleReview: z.string().optional(),
   issuedAt: Instant,
   expires: Instant,
   void: VoidReason.optional(),

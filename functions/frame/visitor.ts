@@ -33,7 +33,13 @@ export const nonceFor = (secret: string): string => deriveToken(randomBytes(9), 
 
 /** Whether a CSRF token was derived from this secret. */
 export const isNonceFor = (secret: string, token: string | null): boolean =>
-  token !== null && token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret);
+  token !== null &&
+  (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) ||
+    token === unsaltedToken(secret));
+
+/** The CSRF token of the first release, sent by a form that was opened before the upgrade. */
+const unsaltedToken = (secret: string): string =>
+  createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, 22);
 
 const deriveToken = (salt: Uint8Array, secret: string): string => {
   const encodedSalt = Buffer.from(salt).toString("base64url");

@@ -6,6 +6,7 @@ import { after, dayOf, shortDate } from "../frame/pure/dates.ts";
 import { awardName, paragraph } from "./nomination.mails.ts";
 import {
   dueOf,
+  placeOfReview,
   type Errand,
   type News,
   rowsOf,
@@ -175,6 +176,7 @@ const linkTo = (to: Person, reviews: readonly Waiting[]): Pick<Mail, "link"> => 
     link: {
       ...{ purpose: "review", subjectId: to.id, occasion: 1, personId: to.id, email: to.email },
       ...{ role, organisationId, expires: after(due, graceSeconds) },
+      ...(reviews.length === 1 && { soleReview: placeOfReview(first.nomination) }),
     },
   };
 };

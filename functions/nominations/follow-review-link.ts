@@ -13,7 +13,7 @@ import type { World } from "../world.ts";
 import { pastAwardsOf } from "./past-awards.ts";
 import { pledgeFor } from "../campaigns/pledged.ts";
 import { recusals } from "./recusals.ts";
-import { readPlace } from "./waiting/waiting.rules.ts";
+import { isSingleDossierLink, readPlace, reviewPathOfLink } from "./waiting/waiting.rules.ts";
 import { reviewingSeats } from "./waits-for.ts";
 
 /** One review below somebody's list: the nomination, and what of it was looked at, as the address has them. */
@@ -29,17 +29,24 @@ export const openedBy = (
   { nomination, seen }: Readonly<Record<string, string>>,
 ): Opened => ({ token, nominationId: nomination, seen });
 
-/** What the link to all that somebody reviews is worth now. */
+/** The address of a review, given its path below the link: `{nomination}/{visit}-{dossier hash}`. */
+export const reviewAddress = (token: string, reviewPath: string): Opened => {
+  const [nominationId, seen] = reviewPath.split("/");
+  return { token, nominationId, seen };
+};
+
+/** What the link to all that somebody reviews is worth now. A single-dossier link is live only for its own `reviewPath`. */
 export const followReviews =
   (world: LinkWorld) =>
-  async (token: string): Promise<FollowedLink> => {
+  async (token: string, reviewPath?: string): Promise<FollowedLink> => {
     readAhead(async () => {
       const found = await world.links.find(token);
       return found?.purpose === "review" && reviewingSeats(world)(found.personId);
     });
     const followed = await followLink(world)(token, "review");
     const { link } = followed;
-    if (followed.outcome === "dead" || link.subjectId === link.personId) return followed;
+    if (followed.outcome === "dead" || !isSingleDossierLink(link)) return followed;
+    if (reviewPath === reviewPathOfLink(link)) return followed;
     // Until 2026 each review had a link of its own, which must not open all the others: its reader gets one that does.
     const all = { subjectId: link.personId, occasion: 1, dossierHash: undefined };
     return { outcome: "dead", why: await replaced(world, link, all), link };
@@ -53,13 +60,14 @@ export const followOne = async (
   const place = readPlace(nominationId, seen);
   if (!place) throw new NotFound("review");
   const [followed, stage] = await Promise.all([
-    followReviews(world)(token),
+    followReviews(world)(token, `${place.id}/${seen ?? ""}`),
     world.nominations.stage(place.id, place.visit),
   ]);
   if (stage?.kind !== "review") throw new NotFound("review");
   const { link } = followed;
   const { id: subjectId, visit: occasion, dossierHash } = place;
-  const seat = await seatFor(world, link, stage.holder);
+  // A single-dossier link stays bound to the seat that it was emailed to.
+  const seat = isSingleDossierLink(link) ? undefined : await seatFor(world, link, stage.holder);
   return { ...followed, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
 };
 

@@ -139,13 +139,20 @@ describe("what makes functions run", () => {
       const target = inWords(route["Target"]).replace(/^integrations\/<(\w+)>$/u, "$1");
       return `${route["RouteKey"] as string} → ${integrations.get(target) ?? "nothing"}`;
     });
+    const withoutHead = [
+      "/{file}",
+      ".xlsx",
+      "/submission-letter",
+      "/submission-letter.pdf",
+      "/sign-in/callback",
+    ];
     const written = specs.flatMap(([name, { routes = {} }]) =>
       Object.keys(routes)
         .flatMap((route) => {
           const [methods = "", path = ""] = route.split(" ");
           return methods
             .replace("GET|POST", "ANY")
-            .replace("GET", path.endsWith("/{file}") || path.endsWith(".xlsx") ? "GET" : "GET|HEAD")
+            .replace("GET", withoutHead.some((end) => path.endsWith(end)) ? "GET" : "GET|HEAD")
             .split("|")
             .map((method) => `${method} ${path}`);
         })

@@ -11,7 +11,7 @@ import {
 import { given } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { IllegalMove } from "../../frame/pure/errors.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { resumeAnswered } from "../answer-stage.ts";
@@ -20,6 +20,7 @@ import { openedBy } from "../follow-review-link.ts";
 import type { LinkWorld } from "../../frame/links/follow-link.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import {
+  isSingleDossierLink,
   listAbove,
   openAmong,
   placeAfter,
@@ -59,10 +60,12 @@ export const reviewDossier =
     const refused =
       read.outcome === "complete" && read.review.answer === "approve" && isFrozen(nomination);
     if (method === "POST" && read.outcome === "complete" && !refused) {
+      const emailed = await world.links.find(token);
       // Where something else stands by now, the page is asked again: it says what, and loses nothing.
-      return (await recordReview(world, work, read.review))
-        ? seeOther(await nextPlace(world, visit, nomination, link))
-        : reviewDossier(world)(visit);
+      if (!(await recordReview(world, work, read.review))) return reviewDossier(world)(visit);
+      // A single-dossier link opens no next review, so it leads to the recorded answer.
+      if (emailed && isSingleDossierLink(emailed)) return seeOther(pathOf(frame));
+      return seeOther(await nextPlace(world, visit, nomination, link));
     }
     const matter = await readReviewMatter(world)(work);
     if (method === "GET") {

@@ -15,18 +15,28 @@ import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { followReviews } from "../follow-review-link.ts";
-import { placeAfter, readPlace } from "./waiting.rules.ts";
+import {
+  isSingleDossierLink,
+  placeAfter,
+  placeOfReview,
+  readPlace,
+  reviewPathOfLink,
+} from "./waiting.rules.ts";
 import { WaitingPage } from "./waiting.page.tsx";
 import { reviewingSeats, waitsFor } from "../waits-for.ts";
 
 type LinkVisit = Pick<Visit, "frame" | "query"> & { readonly token: string };
 
-/** All reviews that wait for whoever has the link, as they stand now. */
+/** All reviews that wait for whoever has the link, as they stand now. A single-dossier link redirects to its review. */
 export const showWaiting =
   (world: Required<LinkWorld> & Pick<World, "nominations">) =>
   async ({ frame, token, query }: LinkVisit): Promise<Reply> => {
-    const followed = await followReviews(world)(token);
+    const reviewPath = await linkedReviewPath(world, token);
+    const followed = await followReviews(world)(token, reviewPath);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
+    if (reviewPath !== undefined && isSingleDossierLink(followed.link)) {
+      return seeOther(`${pathOf(frame)}/${reviewPath}`);
+    }
     const { registry, clock } = world;
     const seats = await reviewingSeats(world)(followed.link.personId);
     const bodies = seats.map(({ organisationId }) => organisationId);
@@ -54,9 +64,24 @@ export const showWaiting =
           .join(", "),
         desk: seats.some(({ role }) => role === "desk"),
         done: readPlace(...done.split("/")) && `${pathOf(frame)}/${done}`,
+        acceptsAnswer: reviews.some(({ nomination }) => placeOfReview(nomination) === reviewPath),
       }),
     );
   };
+
+/** Undefined for a single-dossier link whose dossier has a newer version, so that it is replaced by a link to the list. */
+const linkedReviewPath = async (
+  { links, nominations }: Pick<World, "links" | "nominations">,
+  token: string,
+): Promise<string | undefined> => {
+  const link = await links.find(token);
+  if (link?.purpose !== "review") return undefined;
+  if (!isSingleDossierLink(link)) return reviewPathOfLink(link);
+  const nomination = await nominations.find(link.subjectId);
+  return nomination && nomination.dossierHash === link.dossierHash
+    ? reviewPathOfLink(link)
+    : undefined;
+};
 
 export const handler = page({
   name: "show-waiting",

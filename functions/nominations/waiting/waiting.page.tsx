@@ -1,5 +1,6 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { ButtonLink } from "../../frame/parts/button.tsx";
+import { HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { TaskList, type Task } from "../../frame/parts/task-list.tsx";
 import { dayOf, shortDate } from "../../frame/pure/dates.ts";
@@ -32,6 +33,8 @@ type Props = {
   readonly done: string | undefined;
   /** Whether the reader runs the desk, too. */
   readonly desk: boolean;
+  /** Whether the link names one of these reviews, so that a program may POST its answer to this address. */
+  readonly acceptsAnswer?: boolean;
 };
 
 /** All that waits for a reviewer, the first due first. */
@@ -64,6 +67,12 @@ export const WaitingPage = (props: Props) => {
         <p>
           <a href="/desk">{words.desk}</a>
         </p>
+      )}
+      {props.acceptsAnswer === true && (
+        // Clients of the first release take their CSRF token from a form at this address.
+        <form method="post" action={pathOf(frame)} hidden>
+          <HiddenNonce frame={frame} />
+        </form>
       )}
     </Layout>
   );

@@ -95,6 +95,19 @@ export const placeOfReview = ({
   dossierHash = "",
 }: Pick<Nomination, "dossierHash" | "id" | "visit">): string => `${id}/${visit}-${dossierHash}`;
 
+/** Whether a review link opens one dossier only. The first release emailed such a link for every review. */
+export const isSingleDossierLink = (link: Link): boolean => link.subjectId !== link.personId;
+
+/** The review that a link names by itself, as a path below the link; undefined if its email listed several. */
+export const reviewPathOfLink = (link: Link): string | undefined =>
+  isSingleDossierLink(link)
+    ? placeOfReview({
+        id: link.subjectId,
+        visit: link.occasion,
+        dossierHash: link.dossierHash,
+      })
+    : link.soleReview;
+
 /** The list of all that waits for a reviewer, above whatever page it has led to. */
 export const listAbove = (frame: Pick<Frame, "path">): string =>
   pathOf(frame).split("/").slice(0, 3).join("/");

@@ -2,6 +2,7 @@ import { decisionForms, type SigningForm } from "../../../schemas/catalogue/sign
 import { Line, type LocalDate } from "../../../schemas/primitives.ts";
 import { Person, type PersonRole, type RoleName } from "../../../schemas/registry.ts";
 import { dayBefore } from "../../frame/pure/dates.ts";
+import { reasonNotAsked } from "../../frame/pure/reason-not-asked.ts";
 
 /** The fields of the form; the last two are asked for some seats only. */
 export const handOverFields = ["from", "name", "email", "signsAs", "reason"] as const;
@@ -56,7 +57,7 @@ export const readHandOver = (
   const formsAsked = form.getAll("signsAs");
   const signsAs = decisionForms.find((one) => formsAsked.length === 1 && one === formsAsked[0]);
   const unsaid = holders.some(({ role }) => signs(role.role)) && signsAs === undefined;
-  const reason = Line.parse(form.get("reason") ?? "");
+  const reason = Line.parse(form.get("reason") ?? reasonNotAsked);
   const unexplained = needsReason && (reason.length < 5 || reason.length > longestSeatReason);
   const same = holders.some(({ person }) => person.email.toLowerCase() === email);
   const errors: HandOverError[] = [

@@ -13,6 +13,7 @@ import { readAhead } from "../../frame/once.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../frame/pure/errors.ts";
+import { reasonNotAsked } from "../../frame/pure/reason-not-asked.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { bodiesOf, type SessionBody } from "../session-body.rules.ts";
@@ -114,7 +115,7 @@ const typedIn = (form: URLSearchParams): SessionForm => {
     date: text("date"),
     time: text("time"),
     nominations: form.getAll("nominations"),
-    keptReason: text("keptReason"),
+    keptReason: form.get("keptReason") ?? reasonNotAsked,
   };
 };
 

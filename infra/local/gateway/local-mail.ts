@@ -24,8 +24,9 @@ export const localMail =
     }
     const to = searchParams.get("to") ?? "";
     const limit = Number(searchParams.get("limit") ?? newest) || newest;
+    const skip = Math.max(0, Number(searchParams.get("skip")) || 0);
     const before = searchParams.get("before") ?? "";
-    const mails = await mailbox.list({ limit, before, ...(to !== "" && { to }) });
+    const mails = await mailbox.list({ limit, skip, before, ...(to !== "" && { to }) });
     return prefersJson(accept) ? json(200, mails) : page(mailboxPage({ mails, base, to }));
   };
 

@@ -15,7 +15,12 @@ export type Mail = {
 };
 
 /** Which mails to show: so many of the newest, or of those that came before one, or to one address only. */
-type Wanted = { readonly limit?: number; readonly before?: string; readonly to?: string };
+type Wanted = {
+  readonly limit?: number;
+  readonly skip?: number;
+  readonly before?: string;
+  readonly to?: string;
+};
 
 /** What was delivered, to be read. */
 export type Mailbox = {
@@ -68,11 +73,11 @@ export const mailbox = (files: MailFiles): Mailbox => {
   };
 
   return {
-    list: async ({ limit = Infinity, before = "", to = "" } = {}) => {
+    list: async ({ limit = Infinity, skip = 0, before = "", to = "" } = {}) => {
       const ids = await mailsOf(to);
       // Others may have come since that one was read: it is known by its name, not by its place.
       const last = ids.lastIndexOf(before);
-      const wanted = (last < 0 ? ids : ids.slice(0, last)).toReversed().slice(0, limit);
+      const wanted = (last < 0 ? ids : ids.slice(0, last)).toReversed().slice(skip).slice(0, limit);
       const mails: Mail[] = [];
       for (const id of wanted) mails.push(...(await read(id)));
       return mails;

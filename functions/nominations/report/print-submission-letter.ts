@@ -1,0 +1,36 @@
+import { clock, drawLetter, nominations, registry } from "../../adapters/real-world.ts";
+import { given } from "../../frame/given.ts";
+import { page, type SignedInVisit } from "../../frame/page.ts";
+import { fileSlug } from "../../frame/pure/file-name.ts";
+import { pathOf } from "../../frame/pure/frame.ts";
+import { pdf, seeOther, type Reply } from "../../frame/reply.ts";
+import type { World } from "../../world.ts";
+import { checklist } from "../checklist.rules.ts";
+import { findEditable } from "../find-nomination.ts";
+import { submissionLetter } from "../letter/submission-letter.rules.ts";
+import { readPaperFacts } from "./read-papers.ts";
+
+/**
+ * The first release's addresses of the submission letter. The page redirects to the report page,
+ * which shows the letter today. The PDF needs only the fields that the first release asked for, and
+ * stays available after submission.
+ */
+export const printSubmissionLetter =
+  (deps: Pick<World, "clock" | "drawLetter" | "nominations" | "registry">) =>
+  async ({ viewer, params, frame }: SignedInVisit): Promise<Reply> => {
+    const { nomination } = await findEditable(deps)(viewer, params["id"]);
+    const { texts } = checklist({ nomination, files: [] });
+    const isIncomplete = texts.some(({ state }) => state === "missing");
+    if (isIncomplete || !pathOf(frame).endsWith(".pdf")) {
+      return seeOther(`/nominations/${nomination.id}/report`);
+    }
+    const letter = submissionLetter(await readPaperFacts(deps)(nomination));
+    const name = fileSlug(`${letter.kind} ${nomination.nominee.name}`);
+    return pdf(await deps.drawLetter(letter), `${name}.pdf`);
+  };
+
+export const handler = page({
+  name: "print-submission-letter",
+  for: "signed-in",
+  run: given({ clock, drawLetter, nominations, registry }, printSubmissionLetter),
+});

@@ -1,0 +1,52 @@
+import { clock, links, nominations, registry } from "../../adapters/real-world.ts";
+import { given } from "../../frame/given.ts";
+import { showDeadLink } from "../../frame/links/dead-link.ts";
+import { page, type Visit } from "../../frame/page.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
+import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
+import { seeOther, type Reply } from "../../frame/reply.ts";
+import type { World } from "../../world.ts";
+import { followReviews, reviewAddress } from "../follow-review-link.ts";
+import { placeOfReview, reviewPathOfLink } from "../waiting/waiting.rules.ts";
+import { reviewingSeats, waitsFor } from "../waits-for.ts";
+import { followReview } from "./follow-review.ts";
+
+type LinkRequest = Pick<Visit, "frame" | "params"> & { readonly token: string };
+
+/** Redirects the first release's address of a reviewed file, which names no nomination, to today's. */
+export const redirectReviewedFile =
+  (deps: Pick<World, "clock" | "links" | "nominations" | "registry">) =>
+  async ({ token, params, frame }: LinkRequest): Promise<Reply> => {
+    const link = await deps.links.find(token);
+    if (link?.purpose !== "review") throw new NotFound("link");
+    const fileId = params["file"] ?? "";
+    const ownPath = reviewPathOfLink(link);
+    const followed =
+      ownPath === undefined
+        ? await followReviews(deps)(token)
+        : await followReview(deps)(reviewAddress(token, ownPath));
+    if (followed.outcome === "dead") return showDeadLink(deps)(frame, followed.why);
+    const reviewPath = ownPath ?? (await findReviewWithFile(deps, link.personId, fileId));
+    return seeOther(`/review/${token}/${reviewPath}/files/${encodeURIComponent(fileId)}`);
+  };
+
+const findReviewWithFile = async (
+  deps: Pick<World, "clock" | "nominations" | "registry">,
+  reviewerId: string,
+  fileId: string,
+): Promise<string> => {
+  const { reviews } = await waitsFor(deps)(await reviewingSeats(deps)(reviewerId));
+  const matches = await fewAtOnce(reviews, async ({ nomination }) => {
+    const files = await deps.nominations.files(nomination.id);
+    return files.some(({ id }) => id === fileId) ? [placeOfReview(nomination)] : [];
+  });
+  const [reviewPath] = matches.flat();
+  if (reviewPath === undefined) throw new NotFound("file");
+  return reviewPath;
+};
+
+export const handler = page({
+  name: "redirect-reviewed-file",
+  for: "link",
+  run: given({ clock, links, nominations, registry }, redirectReviewedFile),
+});
