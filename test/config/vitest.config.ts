@@ -52,6 +52,7 @@ export default defineConfig({
   test: {
     projects: [
       suite("architecture", 60_000, together),
+      suite("compatibility", 300_000, together),
       suite("functions", 60_000, together),
       suite("workflows", 60_000, together),
       suite("infra", 120_000, together),

@@ -1,0 +1,219 @@
+// Requests as a client of release 24cf0d7 sends them, against today's host. Posted field names are
+// written out here and only hidden values come from the pages, so a new required field fails.
+import { createHash } from "node:crypto";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import * as z from "zod";
+import { cast, reviewerOf } from "../../infra/local/demo/cast.ts";
+import { linkMailedTo } from "../../infra/local/demo/mailbox.ts";
+import { sendFiles } from "../../infra/local/demo/nominate.ts";
+import { readNominees } from "../../infra/local/demo/nominees.ts";
+import { readDossier } from "../../infra/local/demo/papers.ts";
+import { stableId, until } from "../../infra/local/demo/visitor.ts";
+import type { AwardCode } from "../../schemas/catalogue/awards.ts";
+import { aSeason, type Season } from "../journeys/a-season.ts";
+import { cookieOf } from "../journeys/by-hand.ts";
+import { released } from "./released.ts";
+import { openApiFacts } from "./schema-facts.ts";
+
+let host: Season;
+beforeAll(async () => {
+  host = await aSeason();
+  await fetch(`${host.url}/_local/clock`, {
+    method: "POST",
+    body: JSON.stringify({ to: "2022-10-04T09:00:00+07:00" }),
+  });
+});
+afterAll(() => host[Symbol.asyncDispose]());
+
+type Fields = Readonly<Record<string, string>>;
+
+/** A client, signed in if an address is given. `post` copies the `hidden` fields from the page at `from`. */
+const clientOf = async (email?: string) => {
+  const headers = email === undefined ? {} : { cookie: await cookieOf(host.url, email) };
+  const get = (path: string) => fetch(host.url + path, { headers });
+  const send = async (path: string, fields: Fields) => {
+    const body = new URLSearchParams(fields);
+    const response = await fetch(host.url + path, { method: "POST", headers, body });
+    return {
+      status: response.status,
+      url: response.url,
+      html: await response.text(),
+    };
+  };
+  const post = async (path: string, fields: Fields, hidden: string[] = [], from = path) => {
+    const html = await (await get(from)).text();
+    const copied = ["nonce", ...hidden].map((name): [string, string] => {
+      const value = new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1];
+      if (value === undefined) throw new Error(`${from} has no field ${name}: ${html}`);
+      return [name, value];
+    });
+    const response = await send(path, { ...Object.fromEntries(copied), ...fields });
+    expect(response.status, response.html).toBe(200);
+    await host.settled();
+    return response;
+  };
+  const json = async (path: string): Promise<unknown> =>
+    (await fetch(host.url + path, { headers: { ...headers, accept: "application/json" } })).json();
+  return { get, send, post, json };
+};
+
+const nominate = async (nomineeId: string, season: string, award: AwardCode) => {
+  const nominee = readNominees().find(({ id }) => id === nomineeId)!;
+  const officer = await clientOf(nominee.contact.email);
+  const id = stableId("n", `${season} ${nomineeId}`);
+  const path = `/nominations/${id}`;
+  const start = `/nominations/new?season=${season}&award=${award}`;
+  await officer.post("/nominations/new", { id, season, award, who: "unit" }, [], start);
+  await officer.post(`${path}/details`, {
+    nomineeName: nominee.name,
+    achievements: "Doanh thu tăng 20 %.",
+    earlierAwards: "",
+  });
+  const letterPage = await officer.get(`${path}/submission-letter`);
+  expect([letterPage.status, letterPage.url]).toEqual([200, `${host.url}${path}/report`]);
+  expect(await (await officer.get(`${path}/submission-letter.pdf`)).text()).toMatch(/^%PDF-/u);
+  await sendFiles(host.url, id, nominee.contact.email, readDossier(nomineeId, award));
+  await officer.post(`${path}/submit`, {}, ["seen"]);
+  const link = await linkMailedTo(host.url, reviewerOf(nominee.province), "review", nominee.name);
+  return { id, name: nominee.name, link, officer };
+};
+
+describe("a client of the first release", () => {
+  it("carries a nomination from the first form to a published decision", async () => {
+    const season = "dot-xuat-2022";
+    const award = "MERIT_CHAIR";
+    const { id, name, link, officer } = await nominate("htx-nam-yang", season, award);
+    const [anonymous, desk] = [await clientOf(), await clientOf(cast.desk)];
+    const letter = await officer.get(`/nominations/${id}/submission-letter.pdf`);
+    expect(letter.headers.get("content-type")).toBe("application/pdf");
+    const foreign = await clientOf(reviewerOf("Kon Tum"));
+    expect((await foreign.get(`/nominations/${id}/submission-letter.pdf`)).status).toBe(404);
+
+    const page = await (await officer.get(`/nominations/${id}`)).text();
+    const filePath = /\/files\/f-\w+/u.exec(page)?.[0] ?? "";
+    const file = Buffer.from(await (await anonymous.get(link + filePath)).arrayBuffer());
+    expect(readDossier("htx-nam-yang", award).some(({ bytes }) => file.equals(bytes))).toBe(true);
+
+    await anonymous.post(link, { answer: "approve" });
+    // The form was opened before the upgrade, so it carries the first release's CSRF token.
+    const appraisal = await linkMailedTo(host.url, cast.desk, "review", name);
+    const token = appraisal.split("/").at(-1) ?? "";
+    const nonce = createHash("sha256").update(`form ${token}`).digest("base64url").slice(0, 22);
+    const approval = { answer: "approve", score: "90" };
+    expect((await anonymous.send(link, { ...approval, nonce })).status).toBe(403);
+    expect((await anonymous.send(appraisal, { ...approval, nonce })).status).toBe(200);
+    await host.settled();
+
+    await desk.post("/decisions", { season, award }, ["decision"]);
+    const signing = await linkMailedTo(host.url, cast.chairman, "sign", "");
+    await anonymous.post(signing, { action: "sign" }, ["shown"]);
+    // The schema marks these optional, since they are withheld unless the signature holds.
+    const Published = z.object({
+      state: z.literal("published"),
+      standing: z.literal("in-force"),
+      date: z.string(),
+      signer: z.string(),
+      subject: z.string(),
+      approved: z.object({ by: z.literal("mailed-link") }),
+      amendedBy: z.array(z.unknown()),
+      awardees: z.array(z.object({ name: z.string() })),
+    });
+    const decision = await until(
+      "the published decision",
+      async () => Published.safeParse(await anonymous.json("/api/v1/decisions/1/2022")).data,
+    );
+    expect(decision.awardees).toEqual([{ name }]);
+  });
+
+  it("opens a vote on some of the nominees without a reason field, and casts a ballot", async () => {
+    const season = "co-thi-dua-2022";
+    const anonymous = await clientOf();
+    const listed = await nominate("htx-cong-bang-po-ko", season, "FLAG_VCA");
+    const keptBack = await nominate("htx-cong-bang-thuan-an", season, "FLAG_VCA");
+    for (const { link } of [listed, keptBack]) await anonymous.post(link, { answer: "approve" });
+
+    const leader = await clientOf(cast.voters["Gia Lai"]);
+    const id = stableId("s", "cluster vote");
+    const title = "Bình xét Cụm Tây Nguyên";
+    const opened = await leader.post(`/sessions/new?season=${season}&body=cluster`, {
+      id,
+      title,
+      nominations: listed.id,
+      opensDate: "",
+      opensTime: "",
+      date: "2022-10-16",
+      time: "17:00",
+      note: "",
+      agenda: "",
+      step: "open",
+    });
+    expect(opened.url).toBe(`${host.url}/sessions/${id}`);
+    const ballot = await linkMailedTo(host.url, cast.voters["Lâm Đồng"], "ballot", title);
+    const receipt = await anonymous.post(ballot, {
+      [`choice-${listed.id}`]: "agree",
+      step: "cast",
+    });
+    expect(receipt.url).toContain("receipt=");
+  });
+
+  it("proposes to hand over a council seat without a reason field", async () => {
+    const administrator = await clientOf("quantri@lmhtxvn.example");
+    const path = "/registry/roles/lien-minh-htx-viet-nam/council-member";
+    const fields = {
+      from: "p-hoi-dong-02",
+      name: "Lê Thị Mẫu",
+      email: "mau@lmhtxvn.example",
+    };
+    expect((await administrator.post(path, fields)).url).toContain("proposed=");
+  });
+
+  it("is sent from the old sign-in callback to the sign-in page", async () => {
+    const response = await (await clientOf()).get("/sign-in/callback?code=abc&state=def");
+    expect([response.status, response.url]).toEqual([200, `${host.url}/sign-in`]);
+  });
+});
+
+describe("a client of any release", () => {
+  it("finds every released operation, parameter and field in the OpenAPI document", async () => {
+    const facts = new Set(openApiFacts(await (await clientOf()).json("/api/v1/openapi.json")));
+    expect(released.apiFacts.filter((fact) => !facts.has(fact))).toEqual([]);
+  });
+
+  it("finds the embedded host's own routes with their fields", async () => {
+    const { get, json } = await clientOf();
+    const keysOf = (value: unknown) => Object.keys(z.looseObject({}).parse(value));
+    const firstOf = async (path: string) => z.array(z.unknown()).parse(await json(path))[0];
+    const has = (names: string): unknown => expect.arrayContaining(names.split(" "));
+    expect((await get("/_local")).status).toBe(200);
+    expect((await get("/_local/sign-in")).status).toBe(200);
+    expect(await json("/healthz")).toMatchObject({ status: "ok" });
+    expect(keysOf(await json("/_local/clock"))).toEqual(has("now offset"));
+    expect(keysOf(await json("/_local/endpoints"))).toEqual(has("dynamodb s3 states ses kms"));
+    expect(keysOf(await firstOf("/_local/executions"))).toEqual(has("machine name status"));
+    expect(keysOf(await firstOf("/_local/mail"))).toEqual(has("id to subject text html at"));
+    const advanced = await fetch(`${host.url}/_local/clock`, {
+      method: "POST",
+      body: JSON.stringify({ advance: "PT1M" }),
+    });
+    expect(advanced.status).toBe(200);
+    const invoked = await fetch(`${host.url}/2015-03-31/functions/VerifyRecord/invocations`, {
+      method: "POST",
+      body: JSON.stringify({ asked: "99/2022" }),
+    });
+    expect(await invoked.json()).toMatchObject({ outcome: "not-found" });
+  });
+
+  it("pages through the mailbox by skip, and by before", async () => {
+    const { json } = await clientOf();
+    const idsOf = async (query: string) =>
+      z
+        .array(z.object({ id: z.string() }))
+        .parse(await json(`/_local/mail?${query}`))
+        .map(({ id }) => id);
+    const [first = "", second = "", third = ""] = await idsOf("limit=3");
+    expect(await idsOf("skip=1&limit=2")).toEqual([second, third]);
+    expect(await idsOf(`before=${first}&limit=2`)).toEqual([second, third]);
+    expect(await idsOf("skip=100000")).toEqual([]);
+    expect(await json(`/_local/mail/${first}`)).toMatchObject({ id: first });
+  });
+});
