@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { AwardCodeSchema } from "./nomination.ts";
 import { Id, LocalDate, Slug } from "./primitives.ts";
+import { PlacesByKind, Share, VoteRule } from "./vote-rule.ts";
 
 /** What a regulation says of votes; what it does not name stays as it was. */
 export const RuleChange = z.object({
@@ -8,9 +9,15 @@ export const RuleChange = z.object({
   passing: z
     .union([z.literal("majority"), z.object({ percent: z.int().min(1).max(100) })])
     .optional(),
-  quorum: z.object({ parts: z.int().positive(), of: z.int().positive() }).optional(),
+  /** A share that no whole percentage expresses, such as two thirds. Set instead of `passing`. */
+  passingShare: Share.optional(),
+  quorum: Share.optional(),
+  basis: VoteRule.shape.basis.optional(),
+  absent: VoteRule.shape.absent.optional(),
   /** Equals at the last place: 2, they are voted on again, and then the chair decides; 1, the chair at once. */
   rounds: z.int().min(1).max(2).optional(),
+  ties: VoteRule.shape.ties.optional(),
+  placesByKind: PlacesByKind.optional(),
 });
 export type RuleChange = z.infer<typeof RuleChange>;
 
@@ -24,6 +31,11 @@ export const VoteRegulation = z.object({
   /** Where it can be read, or what there is to know of it. */
   note: z.string().min(1),
   bodies: z.array(z.enum(["cluster", "council"])).min(1),
+  /** The clusters that it applies to; all of them when absent. */
+  clusters: z
+    .array(z.object({ id: Slug, name: z.string().min(1) }))
+    .min(1)
+    .optional(),
   awards: z.array(AwardCodeSchema).min(1),
   changes: RuleChange,
   /** By which two people agreed to it. */

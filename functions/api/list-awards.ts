@@ -10,8 +10,9 @@ import {
 } from "../../schemas/nomination.ts";
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
 import { VoteRegulation } from "../../schemas/vote-regulation.ts";
+import { VoteRule } from "../../schemas/vote-rule.ts";
 import { dayOf } from "../frame/pure/dates.ts";
-import { ruleFor } from "../votes/thresholds.rules.ts";
+import { councilRule, ruleFor } from "../votes/applicable-rule.rules.ts";
 import type { World } from "../world.ts";
 import { operation } from "./operation.ts";
 
@@ -35,7 +36,8 @@ export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry"
       awards: awardCodes.map((code) => {
         const { required, optional, ...award } = awardOf(code);
         return {
-          ...{ code, ...award, voteRule: ruleFor(code, day, []) },
+          ...{ code, ...award, voteRule: councilRule(code, day) },
+          ...(award.perCluster && { clusterRule: ruleFor({ body: "cluster" }, code, day, []) }),
           ...{ required: [...required], optional: [...optional], for: [...award.for] },
           routes: {
             annual: [...award.routes.annual],
@@ -57,7 +59,7 @@ export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry"
 const share = z.object({ parts: z.int().positive(), of: z.int().positive() });
 const route = z.array(StageNameSchema);
 
-/** How a vote on an award is counted on the day that was asked for. */
+/** How the council counts a vote on an award on the day that was asked for. */
 const VoteRuleAnswer = z.object({
   from: LocalDate,
   until: LocalDate.optional(),
@@ -89,6 +91,8 @@ export const AwardsAnswer = z.object({
       once: z.boolean(),
       perCluster: z.boolean(),
       voteRule: VoteRuleAnswer,
+      /** The default rule of clusters, for an award that they vote on. */
+      clusterRule: VoteRule.optional(),
     }),
   ),
   papers: z.array(z.object({ code: SlotSchema, name: Bilingual })),

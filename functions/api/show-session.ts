@@ -76,6 +76,11 @@ const NomineeResult = z.object({
     ...{ agree: true, disagree: true, returned: true, abstain: true, recused: true, absent: true },
     ...{ basis: true, needed: true, outcome: true, why: true },
   }).shape,
+  /**
+   * Set where the round had no quorum or fewer than three ballots answered on the nominee. `agree`,
+   * `disagree`, `returned` and `abstain` are then 0 whatever the ballots say.
+   */
+  withheld: z.literal(true).optional(),
   /** Why, in one sentence, in the language that was asked for. */
   sentence: z.string(),
 });

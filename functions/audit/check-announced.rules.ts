@@ -3,7 +3,7 @@ import type { CandidateResult, Session } from "../../schemas/session.ts";
 import type { Check } from "../../schemas/verification.ts";
 import { mayHaveBeenFrozen, wasFrozen } from "../nominations/freeze.rules.ts";
 import { announcedAs } from "../votes/announce/announced-as.rules.ts";
-import { finalResults } from "../votes/results.rules.ts";
+import { finalResults, unredactedResults } from "../votes/results.rules.ts";
 import { type NominationRecord, withdrawn } from "./check-nominations.rules.ts";
 import { differing } from "./differing.rules.ts";
 
@@ -12,17 +12,23 @@ import { differing } from "./differing.rules.ts";
  * and the result in its figures and words. Nominees without a record here are left out.
  */
 export const checkAnnounced = (session: Session, records: readonly NominationRecord[]): Check => {
-  const results = finalResults(session);
+  const published = finalResults(session);
+  const unredacted = unredactedResults(session);
   const own = records.filter(({ nomination }) =>
     session.candidates.some(({ nominationId }) => nominationId === nomination.id),
   );
   return {
     checked: `List and results of the session in the audit chains of ${own.length} nominees: the dossier that was voted on, every figure and the sentence of the result; whoever was left waiting as frozen was, and nobody else was frozen.`,
     differences: own.flatMap((record) => {
-      const result = results.find(({ nominationId }) => nominationId === record.nomination.id);
+      const [result, full] = [published, unredacted].map((results) =>
+        results.find(({ nominationId }) => nominationId === record.nomination.id),
+      );
+      // Data formats 1 and 2 recorded counts and ranks in the chain at any turnout.
+      const matchesLegacy =
+        !session.rules && full !== undefined && resultWrong(session, full, record).length === 0;
       return [
         ...listWrong(session, record),
-        ...(result ? resultWrong(session, result, record) : []),
+        ...(result && !matchesLegacy ? resultWrong(session, result, record) : []),
         ...(result?.why === "withdrawn" ? withdrawalWrong(session, record) : []),
         ...freezeWrong(session, record),
       ];

@@ -2,16 +2,19 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { CandidateResult, Session, SessionResult } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { dayOf } from "../frame/pure/dates.ts";
+import { applyRegulation, sessionRule } from "../votes/applicable-rule.rules.ts";
 import { tally } from "../votes/count/tally.rules.ts";
+import { placesLeft } from "../votes/open/places.rules.ts";
 import { finalResults, lastTie } from "../votes/results.rules.ts";
-import { candidatesOf } from "../votes/rounds.rules.ts";
+import { candidatesOf, hasPlaces, withPlaceKinds } from "../votes/rounds.rules.ts";
 import { asCounted } from "../votes/seats.rules.ts";
+import { publishedResults, type PublishedResult } from "../votes/secrecy.rules.ts";
 
 /** A result that would be another one by a new rule. */
 export type Difference = {
   readonly session: Pick<Session, "id" | "title" | "bodyName" | "opensAt">;
-  readonly then: CandidateResult;
-  readonly now: CandidateResult;
+  readonly then: PublishedResult;
+  readonly now: PublishedResult;
   /** After how many rounds each of them stands. */
   readonly rounds: { readonly then: number; readonly now: number };
 };
@@ -29,13 +32,16 @@ export type Rehearsal = {
   readonly next?: string;
 };
 
-/** The results of an announced session that would be others, had it been counted by a regulation. */
+/**
+ * The results of an announced session that would be others, had it been counted by a regulation.
+ * Withheld counts are left out, because trying rules on them would reveal them.
+ */
 export const differencesIn = (session: Session, regulation: VoteRegulation): Difference[] => {
   const again = countedAgain(session, regulation);
   const before = finalResults(session);
   return finalResults(again).flatMap((now) => {
     const then = before.find(({ nominationId }) => nominationId === now.nominationId);
-    if (!then || cameTo(then) === cameTo(now)) return [];
+    if (!then || then.withheld || cameTo(then) === cameTo(now)) return [];
     const rounds = { then: session.results.length, now: again.results.length };
     return [{ session, then, now, rounds }];
   });
@@ -48,9 +54,14 @@ const cameTo = ({ outcome, why }: CandidateResult) =>
 /** The rounds of a session as the regulation has them, up to where it would have needed another vote. */
 const countedAgain = (session: Session, regulation: VoteRegulation): Session => {
   const day = dayOf(session.opensAt);
-  const regulations = [...(session.regulations ?? []), { ...regulation, from: day }];
+  const rules = Object.fromEntries(
+    session.candidates.map(({ award }) => {
+      const rule = sessionRule(session, award, day);
+      return [award, regulation.awards.includes(award) ? applyRegulation(rule, regulation) : rule];
+    }),
+  );
   const { chairDecision, chairWait, ...rest } = session;
-  let again: Session = { ...rest, regulations, results: [] };
+  let again: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
   for (const stored of session.results) {
     const { round, damage } = stored;
     if (called(candidatesOf(again, round)) !== called(stored.candidates)) break;
@@ -74,6 +85,27 @@ const countedAgain = (session: Session, regulation: VoteRegulation): Session => 
   };
 };
 
+/** The session's own places, divided as the regulation says. */
+const placesUnder = (
+  { candidates, electorate, flagPlaces }: Session,
+  { awards, changes }: VoteRegulation,
+): Partial<Session> => {
+  const flag = candidates.find(hasPlaces);
+  if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award))
+    return {};
+  const allianceIds = electorate.map(({ organisationId }) => organisationId);
+  return {
+    placesByKind: undefined,
+    ...placesLeft({
+      seasonPlaces: flagPlaces,
+      byKind: changes.placesByKind,
+      allianceIds,
+      earlier: [],
+    }),
+    candidates: withPlaceKinds(candidates, allianceIds),
+  };
+};
+
 const called = (nominees: readonly { readonly nominationId: string }[]): string =>
   nominees.map(({ nominationId }) => nominationId).join(" ");
 
@@ -86,16 +118,19 @@ const leftOut = ({ candidates }: SessionResult, why: CandidateResult["why"]): Se
   new Set(candidates.filter((one) => one.why === why).map(({ nominationId }) => nominationId));
 
 /** As many ballots as were counted, with the answers of all of them in the first: who gave which is not known. */
-const ballotsOf = ({ present, candidates }: SessionResult) => {
-  const answers = candidates.flatMap(({ nominationId, agree, disagree, returned, abstain }) =>
-    (
-      [
-        ["agree", agree],
-        ["disagree", disagree],
-        ["return", returned],
-        ["abstain", abstain],
-      ] as const
-    ).flatMap(([choice, count]) => Array.from({ length: count }, () => ({ nominationId, choice }))),
+const ballotsOf = (result: SessionResult) => {
+  const answers = publishedResults(result).flatMap(
+    ({ nominationId, agree, disagree, returned, abstain }) =>
+      (
+        [
+          ["agree", agree],
+          ["disagree", disagree],
+          ["return", returned],
+          ["abstain", abstain],
+        ] as const
+      ).flatMap(([choice, count]) =>
+        Array.from({ length: count }, () => ({ nominationId, choice })),
+      ),
   );
-  return Array.from({ length: present }, (_, at) => ({ answers: at === 0 ? answers : [] }));
+  return Array.from({ length: result.present }, (_, at) => ({ answers: at === 0 ? answers : [] }));
 };

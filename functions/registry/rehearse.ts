@@ -3,6 +3,7 @@ import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import { readAhead } from "../frame/once.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
+import { appliesTo } from "../votes/applicable-rule.rules.ts";
 import type { World } from "../world.ts";
 import { differencesIn, type Rehearsal } from "./rehearsal.rules.ts";
 
@@ -29,16 +30,16 @@ export const rehearse =
       cursor = part.next;
       if (cursor === undefined) rest = rest.slice(1);
     }
-    const past = heads.filter(
-      ({ state, body }) => state === "announced" && regulation.bodies.includes(body),
-    );
+    const past = heads.filter((head) => head.state === "announced" && appliesTo(regulation, head));
     const found = (await fewAtOnce(past, ({ id }) => sessions.find(id), 6)).filter(
       (session) =>
         session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
     );
     const called = (await sessions.unfinished()).filter(
-      ({ state, body, opensAt }) =>
-        state === "open" && regulation.bodies.includes(body) && regulation.from <= dayOf(opensAt),
+      (head) =>
+        head.state === "open" &&
+        appliesTo(regulation, head) &&
+        regulation.from <= dayOf(head.opensAt),
     );
     const days = heads.map(({ opensAt }) => dayOf(opensAt)).toSorted();
     const [first, last] = [days.at(0), days.at(-1)];

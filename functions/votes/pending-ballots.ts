@@ -2,10 +2,11 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Candidate, Session, Voter } from "../../schemas/session.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import type { World } from "../world.ts";
+import { sessionRule } from "./applicable-rule.rules.ts";
 import { candidatesOf, votersOf } from "./rounds.rules.ts";
 import { seatedIn } from "./seats.ts";
 import { goneFrom } from "./session-nominations.ts";
-import { quorumForAll, reachOf, ruleFor, shareOf } from "./thresholds.rules.ts";
+import { quorumForAll, reachOf, shareOf } from "./thresholds.rules.ts";
 
 /** Whose ballots are missing in the round that is open, and whether none of them can matter. */
 type Pending = { readonly voters: readonly Voter[]; readonly idle: boolean };
@@ -31,7 +32,7 @@ export const pendingOf =
 type SealedPoll = {
   readonly session: Pick<
     Session,
-    "electorate" | "candidates" | "results" | "flagPlaces" | "regulations"
+    "electorate" | "candidates" | "results" | "flagPlaces" | "regulations" | "rules"
   >;
   readonly round: number;
   readonly day: LocalDate;
@@ -58,7 +59,7 @@ export const nothingPendingCanChange = (poll: SealedPoll): boolean => {
     (one) => !gone.has(one.nominationId) && mayVoteOn(session.electorate, one) > 0,
   );
   if (here.length === 0) return true;
-  if (voted.size < quorumForAll(list, session.electorate, day, session.regulations)) return false;
+  if (voted.size < quorumForAll(list, session.electorate, day, session)) return false;
   return !here.some((candidate) => withinReach(candidate, session, day));
 };
 
@@ -67,10 +68,10 @@ const mayVoteOn = (electorate: readonly Voter[], { nominationId }: Candidate): n
 
 const withinReach = (
   candidate: Candidate,
-  { electorate, regulations }: SealedPoll["session"],
+  session: SealedPoll["session"],
   day: LocalDate,
 ): boolean => {
-  const rule = ruleFor(candidate.award, day, regulations);
-  const { mayVote, basis, passable } = reachOf(candidate, electorate, rule);
+  const rule = sessionRule(session, candidate.award, day);
+  const { mayVote, basis, passable } = reachOf(candidate, session.electorate, rule);
   return passable || mayVote >= shareOf(basis, rule.returning);
 };

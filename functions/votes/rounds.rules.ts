@@ -20,18 +20,68 @@ export const candidatesOf = (
   );
 };
 
-/** Places for flags that are still free in a round; undefined when the session has no quota. */
-export const placesOf = (
-  { flagPlaces, results }: Pick<Session, "flagPlaces" | "results">,
-  round: number,
-): number | undefined => {
-  if (flagPlaces === undefined) return undefined;
-  const taken = results
-    .filter((result) => result.round < round)
-    .flatMap(({ candidates }) => candidates)
-    .filter((result) => result.outcome === "chosen" && hasPlaces(result));
-  return flagPlaces - taken.length;
+/** What a session stores about its places. */
+export type SessionPlaces = Pick<Session, "candidates" | "flagPlaces" | "placesByKind" | "results">;
+
+/** Nominees who compete for the same places, and how many of those are still free. */
+export type PlacePool = {
+  readonly nominationIds: readonly string[];
+  readonly places: number;
 };
+
+/** The pools of a round: none without a quota, one for each kind where places are divided, otherwise one. */
+export const poolsOf = (
+  { candidates, flagPlaces, placesByKind, results }: SessionPlaces,
+  round: number,
+): PlacePool[] => {
+  if (flagPlaces === undefined) return [];
+  const chosen = results
+    .filter((result) => result.round < round)
+    .flatMap((result) => result.candidates)
+    .filter(({ outcome }) => outcome === "chosen");
+  const poolOf = (members: readonly Candidate[], places: number): PlacePool => {
+    const nominationIds = members.filter(hasPlaces).map(({ nominationId }) => nominationId);
+    const taken = chosen.filter(({ nominationId }) => nominationIds.includes(nominationId));
+    return {
+      nominationIds,
+      places: places - taken.length,
+    };
+  };
+  if (!placesByKind) return [poolOf(candidates, flagPlaces)];
+  return Object.entries(placesByKind).map(([kind, places]) =>
+    poolOf(
+      candidates.filter(({ placeKind }) => placeKind === kind),
+      places,
+    ),
+  );
+};
+
+/** Places for flags that are still free in a round; undefined when the session has no quota. */
+export const placesOf = (session: SessionPlaces, round: number): number | undefined => {
+  if (session.flagPlaces === undefined) return undefined;
+  const previous = session.results.find((result) => result.round === round - 1);
+  const tied = previous?.candidates.filter(({ why }) => why === "tie-at-last-place");
+  // After a count, a kind without a tie has nobody left to take its free places.
+  const isContested = ({ nominationIds }: PlacePool): boolean =>
+    tied?.some(({ nominationId }) => nominationIds.includes(nominationId)) ?? true;
+  return poolsOf(session, round)
+    .filter((pool) => !session.placesByKind || isContested(pool))
+    .reduce((sum, { places }) => sum + places, 0);
+};
+
+/** Marks each nominee for a flag as one of the given alliances, or as a cooperative. */
+export const withPlaceKinds = (
+  candidates: readonly Candidate[],
+  allianceIds: readonly string[],
+): Candidate[] =>
+  candidates.map((candidate) =>
+    hasPlaces(candidate)
+      ? {
+          ...candidate,
+          placeKind: allianceIds.includes(candidate.organisationId) ? "alliance" : "cooperative",
+        }
+      : candidate,
+  );
 
 /** Members who may vote on at least one nominee of a round; the others are not asked. */
 export const votersOf = (

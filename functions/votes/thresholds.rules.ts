@@ -1,41 +1,7 @@
-import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import { voteRules, type DatedRule, type VoteRule } from "../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Answer, Candidate, CandidateResult, Voter } from "../../schemas/session.ts";
-import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { inForce } from "../frame/pure/dates.ts";
-import { citedByNumber } from "../nominations/letter/bases.rules.ts";
-
-/**
- * How a vote on an award is counted on a day; days before the oldest rule take the oldest. Regulations that
- * were entered by hand for the body change it; of what two of them say, or the catalogue, the later counts.
- */
-export const ruleFor = (
-  award: AwardCode,
-  day: LocalDate,
-  regulations: readonly VoteRegulation[] | undefined,
-): DatedRule => {
-  const own = voteRules.filter((rule) => rule.award === award);
-  const candidates = own.length > 0 ? own : voteRules.filter((rule) => rule.award === "other");
-  const rule = candidates.find((dated) => inForce(dated, day)) ?? candidates.at(0);
-  if (!rule) throw new Error(`no vote rule for ${award}`);
-  return (regulations ?? [])
-    .filter(({ awards, from }) => awards.includes(award) && rule.from <= from && from <= day)
-    .toSorted((one, two) => one.from.localeCompare(two.from))
-    .reduce((before, regulation) => changedBy(before, award, regulation), rule);
-};
-
-/** The rule names the regulation as its source where the share itself is new. */
-const changedBy = (
-  rule: DatedRule,
-  award: AwardCode,
-  { number, from, changes: { passing, quorum, rounds } }: VoteRegulation,
-): DatedRule => {
-  const changed = { ...rule, from, ...(quorum && { quorum }), ...(rounds && { rounds }) };
-  if (!passing) return changed;
-  const { unconfirmed: _doubt, ...sure } = changed;
-  return { ...sure, award, passing, source: number, citation: citedByNumber({ number }) };
-};
+import type { VoteRule } from "../../schemas/vote-rule.ts";
+import { sessionRule, type SessionRules } from "./applicable-rule.rules.ts";
 
 /** The smallest whole number that is `parts` of `of` of a total, without ever dividing inexactly. */
 export const shareOf = (total: number, { parts, of }: { parts: number; of: number }): number =>
@@ -45,7 +11,7 @@ export const shareOf = (total: number, { parts, of }: { parts: number; of: numbe
 export const votesNeeded = (passing: VoteRule["passing"], basis: number): number =>
   passing === "majority"
     ? Math.floor(basis / 2) + 1
-    : shareOf(basis, { parts: passing.percent, of: 100 });
+    : shareOf(basis, "percent" in passing ? { parts: passing.percent, of: 100 } : passing);
 
 /** Members who must take part for a session to count. */
 export const quorumOf = (rule: Pick<VoteRule, "quorum">, members: number): number =>
@@ -56,14 +22,14 @@ export const quorumForAll = (
   candidates: readonly Candidate[],
   electorate: readonly Voter[],
   day: LocalDate,
-  regulations: readonly VoteRegulation[] | undefined,
+  rules: SessionRules,
 ): number => {
   const mayVote = electorate.filter((voter) =>
     candidates.some(({ nominationId }) => !voter.recusedFrom.includes(nominationId)),
   ).length;
   return Math.max(
     0,
-    ...candidates.map(({ award }) => quorumOf(ruleFor(award, day, regulations), mayVote)),
+    ...candidates.map(({ award }) => quorumOf(sessionRule(rules, award, day), mayVote)),
   );
 };
 
@@ -86,6 +52,10 @@ export type Count = Pick<
   readonly sentBack: boolean;
 };
 
+/** The members that a share is taken of when everyone votes. */
+const basisOf = (rule: VoteRule, members: number, recused: number): number =>
+  rule.basis === "without-recused" ? members - recused : members;
+
 /** Counts the answers to one nominee. Only agreeing answers count towards passing. */
 export const countAnswers = (
   { nominationId }: Pick<Candidate, "nominationId">,
@@ -97,7 +67,9 @@ export const countAnswers = (
   const of = (choice: Answer["choice"]) => own.filter((answer) => answer.choice === choice).length;
   const members = electorate.length;
   const recused = electorate.filter((voter) => voter.recusedFrom.includes(nominationId)).length;
-  const basis = rule.basis === "without-recused" ? members - recused : members;
+  // More than all have voted where a marker was removed, and somebody could vote again.
+  const absent = Math.max(0, members - recused - own.length);
+  const basis = basisOf(rule, members, recused) - (rule.absent === "left-out" ? absent : 0);
   const needed = votesNeeded(rule.passing, basis);
   const agree = of("agree");
   const returned = of("return");
@@ -107,8 +79,7 @@ export const countAnswers = (
     returned,
     abstain: of("abstain"),
     recused,
-    // More than all have voted where a marker was removed, and somebody could vote again.
-    absent: Math.max(0, members - recused - own.length),
+    absent,
     members,
     basis,
     needed,
@@ -135,7 +106,9 @@ export const reachOf = (
   electorate: readonly Pick<Voter, "recusedFrom">[],
   rule: VoteRule,
 ): Reach => {
-  const { members, recused, basis, needed } = countAnswers(candidate, electorate, [], rule);
+  const { members, recused } = countAnswers(candidate, electorate, [], rule);
+  const basis = basisOf(rule, members, recused);
+  const needed = votesNeeded(rule.passing, basis);
   const mayVote = members - recused;
   return { mayVote, recused, basis, needed, passable: mayVote >= needed };
 };

@@ -64,12 +64,12 @@ export const missingForQuorum = (
   session: Session,
   records: readonly MailRecord[],
 ): readonly Casting[] => {
-  const { round, opensAt, regulations } = session;
+  const { round, opensAt } = session;
   const { electorate } = asHeld(session);
   const voters = votersOf({ ...session, electorate }, round);
   const unreached = unreachedVoters(session, records, []);
   const list = candidatesOf(session, round);
-  const quorum = quorumForAll(list, electorate, dayOf(opensAt), regulations);
+  const quorum = quorumForAll(list, electorate, dayOf(opensAt), session);
   return voters.length - unreached.length < quorum ? unreached : [];
 };
 

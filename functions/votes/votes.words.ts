@@ -1,4 +1,6 @@
+import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { SessionResult, Workers } from "../../schemas/session.ts";
+import type { PlacesByKind } from "../../schemas/vote-rule.ts";
 import { catalogue } from "../frame/words/catalogue.ts";
 
 /** The numbers that the sentences about a result name. */
@@ -7,6 +9,7 @@ type Numbers = {
   readonly returned: number;
   readonly basis: number;
   readonly needed: number;
+  /** Zero where ranks are withheld. */
   readonly rank: number;
   readonly round: number;
   /** There is another round. */
@@ -27,7 +30,27 @@ export const voteWords = catalogue({
     damagedTitle: "Hòm phiếu đã bị can thiệp",
     damaged: ({ refused, unmatched }: Damage) =>
       `Hòm phiếu đã bị can thiệp: ${refused} phiếu không có dấu của hệ thống và không được tính; số người đã bỏ phiếu và số phiếu đúng chênh nhau ${unmatched}. Không đối tượng nào được quyết định; cần báo quản trị và bỏ phiếu lại.`,
+    withheld: `Có dưới ${sessionRules.leastSecret} phiếu nên không công bố số phiếu, để giữ bí mật lá phiếu.`,
+    noQuorum: (present: number, mayVote: number, quorum: number) =>
+      `Chỉ có ${present} trên ${mayVote} thành viên bỏ phiếu, trong khi cần ít nhất ${quorum}, nên chưa quyết định gì, không công bố số phiếu và các đề nghị được giữ lại cho phiên sau.`,
+    withheldReturn:
+      "Đề nghị bổ sung hồ sơ. Ý kiến cụ thể không được công bố để giữ bí mật lá phiếu; xin liên hệ Ban Tổ chức cán bộ.",
+    placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
+      `Số cờ chia theo loại, xếp hạng riêng từng loại: ${alliance} cho Liên minh HTX tỉnh, ${cooperative} cho hợp tác xã.`,
     council: "Hội đồng Thi đua - Khen thưởng Liên minh Hợp tác xã Việt Nam",
+    basis: {
+      counted: {
+        "without-recused":
+          "Số phải đạt tính trên tất cả thành viên, cả người vắng mặt. Thành viên cùng đơn vị hoặc cùng tỉnh không bỏ phiếu cho đối tượng đó và không tính vào tổng số khi xét đối tượng đó.",
+        "all-members":
+          "Số phải đạt tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu cho đối tượng đó.",
+      },
+      "left-out": {
+        "without-recused": "Số phải đạt tính trên số thành viên đã bỏ phiếu cho đối tượng đó.",
+        "all-members":
+          "Số phải đạt tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó.",
+      },
+    },
     choices: {
       agree: "Đồng ý",
       disagree: "Không đồng ý",
@@ -49,7 +72,7 @@ export const voteWords = catalogue({
           ? `Không đạt: mọi phiếu đều chọn “Không có ý kiến”, tức 0/${basis} phiếu đồng ý, cần ít nhất ${needed}.`
           : `Không đạt: ${agree}/${basis} phiếu đồng ý, cần ít nhất ${needed}.`,
       "beyond-quota": ({ agree, basis, rank }: Numbers) =>
-        `Đủ phiếu (${agree}/${basis}) nhưng xếp thứ ${rank}, ngoài số cờ được đề nghị.`,
+        `Đủ phiếu (${agree}/${basis}) nhưng ${rank === 0 ? "xếp" : `xếp thứ ${rank},`} ngoài số cờ được đề nghị.`,
       "asked-to-supplement": ({ agree, basis, needed, returned }: Numbers) =>
         `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên, từ một phần ba trở lên, đề nghị bổ sung hồ sơ.`,
       "tie-at-last-place": ({ agree, basis, round, again }: Numbers) =>
@@ -78,7 +101,27 @@ export const voteWords = catalogue({
     damagedTitle: "The ballot box was tampered with",
     damaged: ({ refused, unmatched }: Damage) =>
       `The ballot box was tampered with: ballots without the system's stamp, which were not counted: ${refused}; difference between those who voted and the right ballots: ${unmatched}. Nothing was decided about anybody; tell the administrator, and vote anew.`,
+    withheld: `Fewer than ${sessionRules.leastSecret} ballots were cast, so the counts are not published, to keep them secret.`,
+    noQuorum: (present: number, mayVote: number, quorum: number) =>
+      `Only ${present} of ${mayVote} members voted and at least ${quorum} had to, so nothing was decided, no counts are published and the nominations are kept for a later session.`,
+    withheldReturn:
+      "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
+    placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
+      `Places are divided by kind and ranked separately: ${alliance} for provincial alliances, ${cooperative} for cooperatives.`,
     council: "Emulation and Commendation Council of the Vietnam Cooperative Alliance",
+    basis: {
+      counted: {
+        "without-recused":
+          "What is needed is taken over all members, absent ones included; a member who may not vote on a nominee leaves the total for that nominee.",
+        "all-members":
+          "What is needed is taken over all members, absent and recused ones included.",
+      },
+      "left-out": {
+        "without-recused": "What is needed is taken over the members who voted on the nominee.",
+        "all-members":
+          "What is needed is taken over the members who voted on the nominee and those who are recused.",
+      },
+    },
     choices: {
       agree: "Agree",
       disagree: "Do not agree",
@@ -100,7 +143,7 @@ export const voteWords = catalogue({
           ? `Did not pass: every ballot abstained, so 0 of ${basis} agree, ${needed} needed.`
           : `Did not pass: ${agree} of ${basis} agree, ${needed} needed.`,
       "beyond-quota": ({ agree, basis, rank }: Numbers) =>
-        `Enough votes (${agree} of ${basis}), but rank ${rank} is beyond the number of flags.`,
+        `Enough votes (${agree} of ${basis}), but ${rank === 0 ? "its rank" : `rank ${rank}`} is beyond the number of flags.`,
       "asked-to-supplement": ({ agree, basis, needed, returned }: Numbers) =>
         `Did not pass (${agree} of ${basis}, ${needed} needed); ${returned === 1 ? "one member" : `${returned} members`}, a third or more, asked for a supplement.`,
       "tie-at-last-place": ({ agree, basis, round, again }: Numbers) =>

@@ -1,32 +1,11 @@
+import type { Share, VoteRule } from "../vote-rule.ts";
 import { awardCodes, awardOf, type AwardCode } from "./awards.ts";
+import { sessionRules } from "./session-rules.ts";
 
-/** How one vote is counted. All shares are integers, so that nothing is ever rounded. */
-export type VoteRule = {
-  /** Passing needs `yes * 100 >= percent * basis`, or strictly more than half when `majority`. */
-  readonly passing: { readonly percent: number } | "majority";
-  /** Members a session needs: `present * of >= members * parts`. */
-  readonly quorum: { readonly parts: number; readonly of: number };
-  /** Return answers that send a nominee back: `returns * of >= basis * parts`. */
-  readonly returning: { readonly parts: number; readonly of: number };
-  /** Whether a recused member leaves the basis for that nominee. */
-  readonly basis: "without-recused" | "all-members";
-  readonly rounds: number;
-};
-
-/** A rule with the days on which it holds and where it stands. */
-export type DatedRule = VoteRule & {
-  readonly from: string;
-  readonly until?: string;
+/** A dated rule for one award, or for every award that has no row of its own in that period. */
+export type AwardRule = VoteRule & {
   readonly award: AwardCode | "other";
-  readonly source: string;
-  /** The decree of its time, also where the rule itself is a default. */
-  readonly decree: string;
-  /** The source as a paper cites it; absent where the share is a default of this product. */
-  readonly citation?: string;
-  /** What nobody has compared with the text of the law yet. */
-  readonly unconfirmed?: string;
-  /** Where nominees are equal at the last place, those of whom so many per cent are women go first. */
-  readonly womenFirst?: { readonly percent: number; readonly citation: string };
+  readonly passing: Exclude<VoteRule["passing"], Share>;
 };
 
 /**
@@ -38,77 +17,111 @@ export const womenFirst = {
   citation: "Điều 4 Nghị định số 152/2025/NĐ-CP",
 } as const;
 
-const usual = {
+/** What the decrees leave to each body. A regulation entered by an administrator overrides it. */
+const defaults = {
   quorum: { parts: 2, of: 3 },
   returning: { parts: 1, of: 3 },
   basis: "without-recused",
+  absent: "counted",
+  minBallots: sessionRules.leastSecret,
   rounds: 2,
+  ties: "by-score",
 } as const;
 
-type Period = Pick<
-  DatedRule,
-  "from" | "until" | "source" | "decree" | "citation" | "unconfirmed" | "womenFirst"
-> & {
-  /** What is known of one award alone. */
-  readonly of?: Readonly<Partial<Record<AwardCode, Pick<DatedRule, "source" | "citation">>>>;
+/**
+ * A cluster's rule until its own regulation is entered. No decree sets a share for clusters; two thirds
+ * is the only written model found (TT 04/2016/TT-TANDTC, Art. 17).
+ */
+export const defaultClusterRule = {
+  ...defaults,
+  passing: { parts: 2, of: 3 },
+  from: "2017-10-01",
+  source: "default for clusters",
+  unconfirmed: "no decree sets a share for clusters, and no regulation has been entered",
+} as const;
+
+type Decree = Pick<VoteRule, "from" | "until" | "decree" | "womenFirst"> & {
+  /** The article that sets the council's shares. */
+  readonly article: Pick<VoteRule, "source" | "citation" | "unconfirmed">;
+  /** The awards that the article covers. */
+  readonly awards: readonly AwardCode[];
 };
 
-/** The decrees on emulation and commendation, by the days on which they are in force. */
-const decrees: readonly Period[] = [
+const awardsWithShare = awardCodes.filter((award) => awardOf(award).passingPercent !== undefined);
+const carriedOver = "its wording; the shares of the decree before are carried on";
+
+/** The decrees on emulation and commendation, oldest first. */
+const decrees: readonly Decree[] = [
   {
     from: "2017-10-01",
     until: "2023-12-31",
-    source: "NĐ 91/2017/NĐ-CP",
     decree: "NĐ 91/2017/NĐ-CP",
-    citation: "Nghị định số 91/2017/NĐ-CP",
-    unconfirmed:
-      "Art. 45(8) asks 90 per cent for FIGHTER_SECTOR; 80 is of the decree that came after",
-    of: {
-      FIGHTER_SECTOR: {
-        source: "NĐ 91/2017/NĐ-CP, 45(8)",
-        citation: "khoản 8 Điều 45 Nghị định số 91/2017/NĐ-CP",
-      },
+    article: {
+      source: "NĐ 91/2017/NĐ-CP, 45(8)",
+      citation: "khoản 8 Điều 45 Nghị định số 91/2017/NĐ-CP",
     },
+    awards: ["FIGHTER_SECTOR"],
   },
   {
     from: "2024-01-01",
     until: "2025-06-30",
-    source: "NĐ 98/2023/NĐ-CP, 30(7)",
     decree: "NĐ 98/2023/NĐ-CP",
-    citation: "khoản 7 Điều 30 Nghị định số 98/2023/NĐ-CP",
+    article: {
+      source: "NĐ 98/2023/NĐ-CP, 30(7)",
+      citation: "khoản 7 Điều 30 Nghị định số 98/2023/NĐ-CP",
+    },
+    awards: awardsWithShare,
   },
   {
     from: "2025-07-01",
-    source: "NĐ 152/2025/NĐ-CP",
+    until: "2026-09-30",
     decree: "NĐ 152/2025/NĐ-CP",
-    citation: "Nghị định số 152/2025/NĐ-CP",
-    unconfirmed: "its wording; the shares of the decree before are carried on",
+    article: {
+      source: "NĐ 152/2025/NĐ-CP",
+      citation: "Nghị định số 152/2025/NĐ-CP",
+      unconfirmed: carriedOver,
+    },
+    awards: awardsWithShare,
+    womenFirst,
+  },
+  {
+    from: "2026-10-01",
+    decree: "NĐ 368/2026/NĐ-CP",
+    article: {
+      source: "NĐ 368/2026/NĐ-CP",
+      citation: "Nghị định số 368/2026/NĐ-CP",
+      unconfirmed: carriedOver,
+    },
+    awards: awardsWithShare,
     womenFirst,
   },
 ];
 
-const rulesOf = ({ of, citation, unconfirmed, ...period }: Period): readonly DatedRule[] => {
-  const doubt = unconfirmed !== undefined && { unconfirmed };
-  return [
-    ...awardCodes.flatMap((award) => {
-      const percent = awardOf(award).passingPercent;
-      if (percent === undefined) return [];
-      const source = of?.[award] ?? { ...(citation !== undefined && { citation }), ...doubt };
-      return { ...period, ...usual, ...source, award, passing: { percent } };
-    }),
-    {
-      ...period,
-      ...usual,
-      ...doubt,
-      source: `default beside ${period.source}`,
-      award: "other",
-      passing: "majority",
-    },
-  ];
-};
+const rulesOf = ({ article, awards, ...period }: Decree): AwardRule[] => [
+  ...awards.flatMap((award): AwardRule[] => {
+    const percent = awardOf(award).passingPercent;
+    if (percent === undefined) return [];
+    return [
+      {
+        ...period,
+        ...defaults,
+        ...article,
+        award,
+        passing: { percent },
+        // The decrees count their shares over all members of the council.
+        basis: "all-members",
+      },
+    ];
+  }),
+  {
+    ...period,
+    ...defaults,
+    award: "other",
+    passing: "majority",
+    source: `default beside ${period.decree}`,
+    unconfirmed: "no share is known for this award, and no regulation has been entered",
+  },
+];
 
-/**
- * The rules by date: a decree's shares from the day it came into force. Quorum, returns, basis and
- * rounds are defaults that an administrator may change.
- */
-export const voteRules: readonly DatedRule[] = decrees.flatMap(rulesOf);
+/** The council's rules by award and date, oldest first. */
+export const voteRules: readonly AwardRule[] = decrees.flatMap(rulesOf);

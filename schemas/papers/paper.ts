@@ -116,10 +116,11 @@ export type MinutesMember = z.infer<typeof MinutesMember>;
 export const MinutesNominee = z.object({
   name: short,
   place: short.optional(),
-  agree: z.int().nonnegative(),
-  disagree: z.int().nonnegative(),
-  return: z.int().nonnegative(),
-  abstain: z.int().nonnegative(),
+  /** The four counts are absent where they would reveal a ballot. */
+  agree: z.int().nonnegative().optional(),
+  disagree: z.int().nonnegative().optional(),
+  return: z.int().nonnegative().optional(),
+  abstain: z.int().nonnegative().optional(),
   /** Members who might have voted on the nominee and did not. */
   absent: z.int().nonnegative(),
   /** Members on which the threshold was taken. */

@@ -57,11 +57,11 @@ describe("a cluster of five with a tie at the last place", () => {
   it("gives one place at once and two by a second round, as soon as everybody has voted", async () => {
     const text = await pageOf(cluster, leader);
     for (const line of [
-      /Công bằng Pô Kô\s+[\d–]\s+4\s+0\s+0\s+0\s+1\s+0\s+4\/4\s+Được chọn/,
-      /Liên minh HTX tỉnh Đắk Lắk\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+3\/3\s+Được chọn/,
-      /đan len Quý Anh\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+3\/3\s+Được chọn/,
-      /Thuận An\s+[\d–]\s+0\s+4\s+0\s+0\s+1\s+0\s+4\/4\s+Không được chọn/,
-      /Diên Hồng\s+[\d–]\s+2\s+1\s+0\s+0\s+2\s+0\s+3\/3\s+Không được chọn. Không đạt: 2\/3/,
+      /Công bằng Pô Kô\s+[\d–]\s+4\s+0\s+0\s+0\s+1\s+0\s+3\/4\s+Được chọn/,
+      /Liên minh HTX tỉnh Đắk Lắk\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+2\/3\s+Được chọn/,
+      /đan len Quý Anh\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+2\/3\s+Được chọn/,
+      /Thuận An\s+[\d–]\s+0\s+4\s+0\s+0\s+1\s+0\s+3\/4\s+Không được chọn/,
+      /Diên Hồng\s+[\d–]\s+2\s+1\s+0\s+0\s+2\s+0\s+2\/3\s+Không được chọn. Đủ phiếu \(2\/3\)/,
     ]) {
       expect(text).toMatch(line);
     }
@@ -73,8 +73,8 @@ describe("a cluster of five with a tie at the last place", () => {
     const text = await minutesOf(cluster, leader);
     expect(text).toContain("Số vòng bỏ phiếu: 02");
     expect(text).toMatch(/Vòng 1 .*Bằng nhau ở vị trí cuối.*Vòng 2 /);
-    expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 3\/3 .*Diên Hồng, Gia Lai 2 1 0 0 0 3\/3/);
-    expect(text).toContain("từ 80% tổng số thành viên trở lên");
+    expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 2\/3 .*Diên Hồng, Gia Lai 2 1 0 0 0 2\/3/);
+    expect(text).toContain("xét trên 4 thành viên: cần 3 phiếu đồng ý");
   });
 });
 

@@ -70,7 +70,7 @@ export const nomineeTable = (nominees: readonly MinutesNominee[]): Piece[] => {
     order(index),
     placed(nominee),
     ...[nominee.agree, nominee.disagree, nominee.return, nominee.abstain, nominee.absent].map(
-      String,
+      (count) => String(count ?? "–"),
     ),
     `${nominee.needed}/${nominee.basis}`,
     nominee.outcome,

@@ -44,7 +44,7 @@ export const figuresAsked = (
   award: AwardCode,
   day: LocalDate,
 ): readonly Figure[] => {
-  const rule = voteRules.find((one) => one.award === award && inForce(one, day));
+  const rule = voteRules.find((one) => inForce(one, day));
   const decisive = awardOf(award).perCluster && rule?.womenFirst !== undefined;
   return figures.filter(({ decides }) => decides === undefined || decisive);
 };

@@ -1,3 +1,4 @@
+import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { isSlot, slots } from "../../../schemas/catalogue/slots.ts";
 import { isStage, stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { NominationEvent } from "../../../schemas/event.ts";
@@ -100,7 +101,9 @@ const linesOf = (
     verdict && officeWords[language].verdicts[verdict],
     facts["question"] ?? facts["answer"],
     refusal === undefined ? undefined : words.reason(refusalWords(refusal, language).why),
-    reason === undefined || reason === "" ? undefined : words.reason(reason),
+    reason === undefined || reason === "" || revealsBallots(facts)
+      ? undefined
+      : words.reason(reason),
     facts["chair"] === undefined
       ? undefined
       : words.chair(facts["chair"], facts["chairReason"] ?? ""),
@@ -109,6 +112,12 @@ const linesOf = (
   ];
   return lines.filter((line) => line !== undefined).filter((line) => line !== "");
 };
+
+/** Vote results in data formats 1 and 2 quote their counts in the reason, however few ballots there were. */
+const revealsBallots = (facts: NominationEvent["facts"]): boolean =>
+  ["agree", "disagree", "returned", "abstain"]
+    .map((choice) => Number(facts[choice] ?? Infinity))
+    .reduce((sum, count) => sum + count) < sessionRules.leastSecret;
 
 const factNames = (names: string, language: Language): string =>
   FactName.options

@@ -36,14 +36,17 @@ export const enterRegulation =
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
     const today = dayOf(world.clock.now());
-    const standing = await world.registry.regulations();
+    const [standing, clusters] = await Promise.all([
+      world.registry.regulations(),
+      world.registry.clusters(Number(today.slice(0, 4))),
+    ]);
     const typed = typedRegulation(form);
     const fill = (errors: readonly RegulationError[], status?: number) =>
-      show(RegulationPage({ frame, today, standing, form: typed, errors }), status);
+      show(RegulationPage({ frame, today, standing, clusters, form: typed, errors }), status);
     const step = form.getAll("step").join();
     if (method === "GET" || step === "edit") return fill([]);
 
-    const read = readRegulation(typed, { standing, today });
+    const read = readRegulation(typed, { standing, today, clusters });
     if (read.outcome === "incomplete") return fill(read.errors, 422);
     const { regulation } = read;
     const rehearsed = async (alone: boolean) => {

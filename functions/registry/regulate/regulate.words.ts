@@ -21,12 +21,12 @@ export const regulateWords = catalogue({
     today: (rule: string) => `Hiện nay: ${rule.toLocaleLowerCase("vi")}`,
     changes: "Thay đổi",
     passing: "Tỷ lệ đồng ý để đạt",
-    passingHint: "Tính trên số thành viên được bỏ phiếu về người đó, kể cả người vắng mặt.",
+    passingHint: "Cách tính người vắng mặt và người không được bỏ phiếu chọn ở dưới.",
     same: "Giữ như hiện nay",
     majority: "Trên một nửa",
     percent: "Từ một tỷ lệ trở lên",
-    percentValue: "Phần trăm",
-    percentHint: "Ví dụ: 85",
+    percentValue: "Phần trăm hoặc phân số",
+    percentHint: "Ví dụ: 85 hoặc 2/3",
     quorum: "Số thành viên phải bỏ phiếu để phiên có giá trị",
     quorumHint: (now: string) =>
       `Hiện nay: ${now}. Ghi phân số hoặc phần trăm, ví dụ: 3/4 hoặc 75%. Để trống thì giữ như hiện nay.`,
@@ -36,6 +36,30 @@ export const regulateWords = catalogue({
     roundsHint: "Chỉ xảy ra khi số chỗ có hạn, như Cờ thi đua của cụm.",
     again: "Bỏ phiếu lại một vòng, sau đó chủ tọa quyết định",
     chair: "Chủ tọa quyết định ngay",
+    clusters: "Chỉ áp dụng cho các cụm",
+    clustersHint: "Không chọn cụm nào thì áp dụng cho mọi cụm.",
+    absent: "Thành viên vắng mặt",
+    absentOptions: {
+      counted: "Vẫn tính vào tổng số",
+      "left-out": "Không tính vào tổng số",
+    },
+    basis: "Thành viên cùng đơn vị hoặc cùng tỉnh với đối tượng",
+    basisOptions: {
+      "all-members": "Vẫn tính vào tổng số",
+      "without-recused": "Không tính vào tổng số",
+    },
+    ties: "Xếp hạng khi bằng phiếu",
+    tiesOptions: {
+      "by-score": "Điểm thẩm định cao hơn xếp trước",
+      "votes-only": "Không xét điểm thẩm định",
+    },
+    alliancePlaces: "Số cờ của cụm dành cho Liên minh HTX tỉnh",
+    alliancePlacesHint:
+      "Ví dụ: 1. Để trống cả hai ô thì giữ như hiện nay; ghi 0 vào cả hai ô thì không chia theo loại.",
+    cooperativePlaces: "Số cờ của cụm dành cho hợp tác xã",
+    cooperativePlacesHint:
+      "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
+    undivided: "Số cờ không chia theo loại.",
     look: "Thử trên các phiên đã qua",
     back: "Về danh bạ",
     errors: {
@@ -53,8 +77,24 @@ export const regulateWords = catalogue({
       awards: () => "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
       passing: () =>
         "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
-      percent: () => "Ghi số phần trăm từ 1 đến 100, không có số lẻ, ví dụ: 85",
+      percent: () =>
+        "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
+      clusters: () =>
+        "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
+      alliancePlaces: () =>
+        "Ghi số cờ cho Liên minh HTX tỉnh, ví dụ: 1. Chỉ dùng cho Cờ thi đua của cụm",
+      cooperativePlaces: () =>
+        "Ghi số cờ cho hợp tác xã, ví dụ: 2. Tổng số cờ không quá số thành viên của cụm",
       quorum: () => "Ghi phân số không quá 1 hoặc phần trăm từ 1 đến 100, ví dụ: 3/4 hoặc 75%",
+    },
+    inForce: {
+      title: "Tỷ lệ phiếu đang áp dụng",
+      hint: "Tỷ lệ chưa xác nhận vẫn được dùng để kiểm phiếu, nhưng không in trong biên bản và quyết định. Để xác nhận hoặc thay đổi, hãy ghi văn bản quy định tỷ lệ đó. Cụm có quy định riêng thì theo quy định riêng.",
+      body: "Nơi bỏ phiếu",
+      passing: "Tỷ lệ",
+      source: "Căn cứ",
+      confirmed: "Đã xác nhận",
+      unconfirmed: "Chưa xác nhận",
     },
     rehearsal: {
       title: "Thử quy định mới",
@@ -118,12 +158,12 @@ export const regulateWords = catalogue({
     today: (rule: string) => `Now: ${rule.toLowerCase()}`,
     changes: "Changes",
     passing: "Share that must agree",
-    passingHint: "Of the members who may vote on the nominee, absent ones included.",
+    passingHint: "How absent and recused members count is chosen below.",
     same: "As it is now",
     majority: "More than half",
     percent: "A share or more",
-    percentValue: "Per cent",
-    percentHint: "For example: 85",
+    percentValue: "Per cent or fraction",
+    percentHint: "For example: 85 or 2/3",
     quorum: "Members who must vote for a session to count",
     quorumHint: (now: string) =>
       `Now: ${now}. A fraction or per cent, for example 3/4 or 75%. Leave it empty to keep it as it is.`,
@@ -133,6 +173,30 @@ export const regulateWords = catalogue({
     roundsHint: "Happens only where places are limited, as for the flags of a cluster.",
     again: "Are voted on once more, then the chair decides",
     chair: "The chair decides at once",
+    clusters: "Only for these clusters",
+    clustersHint: "With none chosen it holds for every cluster.",
+    absent: "Absent members",
+    absentOptions: {
+      counted: "Stay in the total",
+      "left-out": "Are left out of the total",
+    },
+    basis: "Members of the nominee's unit or province",
+    basisOptions: {
+      "all-members": "Stay in the total",
+      "without-recused": "Are left out of the total",
+    },
+    ties: "Ranking with equal votes",
+    tiesOptions: {
+      "by-score": "The higher appraised score goes first",
+      "votes-only": "The appraised score is not used",
+    },
+    alliancePlaces: "A cluster's places for provincial alliances",
+    alliancePlacesHint:
+      "For example: 1. Leave both fields empty to change nothing; 0 in both ends the division by kind.",
+    cooperativePlaces: "A cluster's places for cooperatives",
+    cooperativePlacesHint:
+      "For example: 2. A season with fewer places than the two together is not divided by kind.",
+    undivided: "Places are not divided by kind.",
     look: "Try it on past sessions",
     back: "Back to the registry",
     errors: {
@@ -151,8 +215,24 @@ export const regulateWords = catalogue({
       awards: () => "Choose at least one award",
       passing: () =>
         "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
-      percent: () => "Give a whole number from 1 to 100, for example 85",
+      percent: () =>
+        "Give a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
+      clusters: () =>
+        "Choose only listed clusters, and only for a regulation that holds for clusters",
+      alliancePlaces: () =>
+        "Give the places for provincial alliances, for example 1. They apply only to the flags of clusters",
+      cooperativePlaces: () =>
+        "Give the places for cooperatives, for example 2. A cluster cannot have more places than members",
       quorum: () => "Give a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
+    },
+    inForce: {
+      title: "Shares of votes in force",
+      hint: "An unconfirmed share is used for counting, but is not printed in minutes or decisions. To confirm or change it, enter the regulation that sets it. A cluster with a regulation of its own follows that one.",
+      body: "Voting body",
+      passing: "Share",
+      source: "Source",
+      confirmed: "Confirmed",
+      unconfirmed: "Not confirmed",
     },
     rehearsal: {
       title: "Try the new rule",

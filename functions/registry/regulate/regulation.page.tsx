@@ -1,22 +1,25 @@
 import { awardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import type { Cluster } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { CheckboxGroup, RadioGroup } from "../../frame/parts/choices.tsx";
 import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
+import { ErrorSummary, type FieldError, TextField } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { ruleFor } from "../../votes/thresholds.rules.ts";
+import { ruleFor } from "../../votes/applicable-rule.rules.ts";
+import { describePassing } from "../../votes/describe-rule.rules.ts";
 import { regulateWords } from "./regulate.words.ts";
 import type { RegulationError, RegulationForm } from "./regulation-form.rules.ts";
-import { changeLines, shareText } from "./regulation.rules.ts";
+import { shareText, votingBodiesOf } from "./regulation.rules.ts";
 
 type Props = {
   readonly frame: Frame;
   readonly today: LocalDate;
   /** Those that were entered before. */
   readonly standing: readonly VoteRegulation[];
+  readonly clusters: readonly Pick<Cluster, "id" | "name">[];
   readonly form: RegulationForm;
   readonly errors: readonly RegulationError[];
 };
@@ -24,7 +27,7 @@ type Props = {
 const bodies = ["cluster", "council"] as const;
 
 /** A regulation, and what it changes in how votes are counted. */
-export const RegulationPage = ({ frame, today, standing, form, errors }: Props) => {
+export const RegulationPage = ({ frame, today, standing, clusters, form, errors }: Props) => {
   const { language } = frame;
   const words = regulateWords[language];
   const mistakes = errors.map(({ field, problem, other = "" }) => ({
@@ -56,6 +59,16 @@ export const RegulationPage = ({ frame, today, standing, form, errors }: Props) 
           values={form.bodies}
           options={bodies.map((body) => ({ value: body, label: words.bodyNames[body] }))}
         />
+        {clusters.length > 0 && (
+          <CheckboxGroup
+            {...shared}
+            name="clusters"
+            label={words.clusters}
+            hint={words.clustersHint}
+            values={form.clusters}
+            options={clusters.map(({ id, name }) => ({ value: id, label: name }))}
+          />
+        )}
         <CheckboxGroup
           {...shared}
           name="awards"
@@ -86,7 +99,6 @@ export const RegulationPage = ({ frame, today, standing, form, errors }: Props) 
                   label={words.percentValue}
                   hint={words.percentHint}
                   value={form.percent}
-                  inputmode="numeric"
                   width="short"
                   maxlength={5}
                 />
@@ -104,31 +116,65 @@ export const RegulationPage = ({ frame, today, standing, form, errors }: Props) 
           maxlength={7}
           optional
         />
-        <RadioGroup
-          {...shared}
-          name="rounds"
-          label={words.rounds}
-          hint={words.roundsHint}
-          value={form.rounds}
-          options={[
-            { value: "same", label: words.same },
-            { value: "2", label: words.again },
-            { value: "1", label: words.chair },
-          ]}
-        />
+        <CountingFields {...shared} form={form} />
       </ConfirmStep>
     </Layout>
   );
 };
 
+type CountingFieldsProps = {
+  readonly language: Language;
+  readonly errors: readonly FieldError[];
+  readonly form: RegulationForm;
+};
+
+/** Who counts towards the share, how ties are settled, and how places are divided. */
+const CountingFields = ({ form, ...shared }: CountingFieldsProps) => {
+  const words = regulateWords[shared.language];
+  const same = { value: "same", label: words.same };
+  return (
+    <>
+      {(["absent", "basis", "ties"] as const).map((name) => (
+        <RadioGroup
+          {...shared}
+          name={name}
+          label={words[name]}
+          value={form[name]}
+          options={[
+            same,
+            ...Object.entries(words[`${name}Options`]).map(([value, label]) => ({ value, label })),
+          ]}
+        />
+      ))}
+      <RadioGroup
+        {...shared}
+        name="rounds"
+        label={words.rounds}
+        hint={words.roundsHint}
+        value={form.rounds}
+        options={[same, { value: "2", label: words.again }, { value: "1", label: words.chair }]}
+      />
+      {(["alliancePlaces", "cooperativePlaces"] as const).map((name) => (
+        <TextField
+          {...shared}
+          name={name}
+          label={words[name]}
+          hint={words[`${name}Hint`]}
+          value={form[name]}
+          inputmode="numeric"
+          width="short"
+          maxlength={2}
+          optional
+        />
+      ))}
+    </>
+  );
+};
+
 const rulesToday = (award: AwardCode, today: LocalDate, standing: readonly VoteRegulation[]) =>
-  bodies.map((body) => ({
+  votingBodiesOf(award).map((body) => ({
     body,
-    rule: ruleFor(
-      award,
-      today,
-      standing.filter((one) => one.bodies.includes(body)),
-    ),
+    rule: ruleFor({ body }, award, today, standing),
   }));
 
 /** The share that an award needs today, for each body where they differ. */
@@ -140,7 +186,7 @@ const shareToday = (
 ): string => {
   const shares = rulesToday(award, today, standing).map(({ body, rule: { passing } }) => ({
     body: regulateWords[language].bodyNames[body],
-    share: changeLines({ changes: { passing } }, language).join(""),
+    share: `${describePassing(passing, language)}.`,
   }));
   const [first, ...others] = shares;
   return others.every(({ share }) => share === first?.share)

@@ -1,12 +1,14 @@
+import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { longDate, shortDate } from "../../frame/pure/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { appliesTo } from "../../votes/applicable-rule.rules.ts";
+import { describePassing } from "../../votes/describe-rule.rules.ts";
 import { openingWords } from "../../votes/open/opening.words.ts";
+import { voteWords } from "../../votes/votes.words.ts";
 import { regulateWords } from "./regulate.words.ts";
-
-const parts = ["passing", "quorum", "rounds"] as const;
 
 /** Why a regulation cannot count beside others: its number exists, or one of the same day says something else. */
 export const standsAgainst = (
@@ -19,36 +21,62 @@ export const standsAgainst = (
   return other && { problem: "contradicts", other };
 };
 
-const contradicts = (one: VoteRegulation, other: VoteRegulation): boolean =>
-  one.from === other.from &&
-  one.bodies.some((body) => other.bodies.includes(body)) &&
-  one.awards.some((award) => other.awards.includes(award)) &&
-  parts.some((part) => {
-    const [here, there] = [one.changes[part], other.changes[part]];
-    return here !== undefined && there !== undefined && canonical(here) !== canonical(there);
-  });
+const contradicts = (one: VoteRegulation, other: VoteRegulation): boolean => {
+  const theirs = settingsOf(other);
+  return (
+    one.from === other.from &&
+    shareABody(one, other) &&
+    one.awards.some((award) => other.awards.includes(award)) &&
+    settingsOf(one).some(
+      (ours, at) =>
+        ours !== undefined && theirs[at] !== undefined && canonical(ours) !== canonical(theirs[at]),
+    )
+  );
+};
+
+const settingsOf = ({ changes }: VoteRegulation): unknown[] => [
+  changes.passingShare ?? changes.passing,
+  changes.quorum,
+  changes.basis,
+  changes.absent,
+  changes.rounds,
+  changes.ties,
+  changes.placesByKind,
+];
+
+const shareABody = (one: VoteRegulation, other: VoteRegulation): boolean =>
+  one.bodies.some((body) =>
+    body === "cluster" && one.clusters
+      ? one.clusters.some(({ id }) => appliesTo(other, { body, clusterId: id }))
+      : other.bodies.includes(body),
+  );
+
+/** The bodies that vote on an award: only awards with places per cluster go before a cluster. */
+export const votingBodiesOf = (award: AwardCode): VoteRegulation["bodies"] =>
+  awardOf(award).perCluster ? ["cluster", "council"] : ["council"];
 
 /** Whether a regulation may still be withdrawn: until the day before it comes into force. */
 export const mayWithdraw = ({ from }: VoteRegulation, today: LocalDate): boolean => today < from;
 
 /** What a regulation changes, a sentence each. */
 export const changeLines = (
-  { changes: { passing, quorum, rounds } }: Pick<VoteRegulation, "changes">,
+  { changes }: Pick<VoteRegulation, "changes">,
   language: Language,
 ): string[] => {
-  const words = openingWords[language].preview;
-  const { needsQuorum } = regulateWords[language];
+  const preview = openingWords[language].preview;
+  const messages = regulateWords[language];
+  const { quorum, basis, absent, rounds, ties, placesByKind } = changes;
+  const passing = changes.passingShare ?? changes.passing;
+  const undivided = placesByKind?.alliance === 0 && placesByKind.cooperative === 0;
   return [
-    ...(passing === undefined
-      ? []
-      : [
-          passing === "majority"
-            ? `${words.passing.majority}.`
-            : `${words.passing.percent(passing.percent)}.`,
-        ]),
-    ...(quorum ? [needsQuorum(shareText(quorum))] : []),
-    ...(rounds === undefined ? [] : [words.rounds(rounds)]),
-  ];
+    passing && `${describePassing(passing, language)}.`,
+    quorum && messages.needsQuorum(shareText(quorum)),
+    absent && `${messages.absent}: ${messages.absentOptions[absent].toLocaleLowerCase(language)}.`,
+    basis && `${messages.basis}: ${messages.basisOptions[basis].toLocaleLowerCase(language)}.`,
+    ties && preview.ties[ties],
+    rounds === undefined ? undefined : preview.rounds(rounds),
+    undivided ? messages.undivided : placesByKind && voteWords[language].placesByKind(placesByKind),
+  ].filter((line) => line !== undefined);
 };
 
 /** `2/3`, or `75%`. */
@@ -58,12 +86,15 @@ export const shareText = ({ parts: some, of }: { parts: number; of: number }): s
 /** Everything about a regulation, by name, as pages and mails show it. */
 export const regulationRows = (regulation: VoteRegulation, language: Language) => {
   const words = regulateWords[language];
-  const { number, issuer, from, note, bodies, awards } = regulation;
+  const { number, issuer, from, note, bodies, clusters, awards } = regulation;
   return [
     { label: words.number, value: number },
     { label: words.issuer, value: issuer },
     { label: words.from, value: longDate(from, language) },
     { label: words.bodies, value: bodies.map((body) => words.bodyNames[body]).join("\n") },
+    ...(clusters
+      ? [{ label: words.clusters, value: clusters.map(({ name }) => name).join("\n") }]
+      : []),
     { label: words.awards, value: awards.map((award) => awardTitle(award, language)).join("\n") },
     { label: words.changes, value: changeLines(regulation, language).join("\n") },
     { label: words.note, value: note },

@@ -6,6 +6,7 @@ import { StateTag } from "../../frame/parts/state-tag.tsx";
 import { shortDate } from "../../frame/pure/dates.ts";
 import { regulateWords } from "../regulate/regulate.words.ts";
 import { changeLines } from "../regulate/regulation.rules.ts";
+import { RulesInForce } from "./rules-in-force.page.tsx";
 import { registryWords } from "./registry.words.ts";
 
 type Props = {
@@ -52,6 +53,7 @@ export const RegistryRegulations = ({ language, day, entered }: Props) => {
           })),
         ]}
       />
+      <RulesInForce language={language} day={day} regulations={entered} />
       <p>
         <a href="/registry/regulations/new">{regulateWords[language].title}</a>
       </p>

@@ -1,7 +1,9 @@
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { StageOutcome } from "../../../schemas/nomination.ts";
-import type { CandidateResult, Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/session.ts";
 import { resultSentence } from "../results.rules.ts";
+import type { PublishedResult } from "../secrecy.rules.ts";
+import { voteWords } from "../votes.words.ts";
 
 /** What a result means for its nomination: the end of its stage, if anything was decided, and a line on its timeline. */
 type Announcement = {
@@ -12,7 +14,7 @@ type Announcement = {
 /** What a nomination is told; nothing when it rests, or was withdrawn. */
 export const announcedAs = (
   session: Pick<Session, "id" | "title" | "body" | "results" | "chairDecision">,
-  result: CandidateResult,
+  result: PublishedResult,
 ): Announcement | undefined => {
   const reason = resultSentence(result, session.results.length, "vi");
   const about = {
@@ -21,10 +23,12 @@ export const announcedAs = (
   };
   const facts = {
     ...about,
-    agree: String(result.agree),
-    disagree: String(result.disagree),
-    returned: String(result.returned),
-    abstain: String(result.abstain),
+    ...(!result.withheld && {
+      agree: String(result.agree),
+      disagree: String(result.disagree),
+      returned: String(result.returned),
+      abstain: String(result.abstain),
+    }),
     recused: String(result.recused),
     absent: String(result.absent),
     basis: String(result.basis),
@@ -38,11 +42,13 @@ export const announcedAs = (
   switch (result.outcome) {
     case "chosen":
       return { outcome: { outcome: "advanced" }, event: { kind: "voted", facts } };
-    case "returned":
+    case "returned": {
+      const reasons = result.withheld ? [voteWords.vi.withheldReturn] : result.reasons;
       return {
-        outcome: { outcome: "returned", reasons: result.reasons.map((one) => ({ reason: one })) },
+        outcome: { outcome: "returned", reasons: reasons.map((one) => ({ reason: one })) },
         event: { kind: "returned", facts },
       };
+    }
     case "not-chosen":
       if (result.why === "withdrawn") return undefined;
       return { outcome: { outcome: "not-chosen", reason }, event: { kind: "not-chosen", facts } };

@@ -19,7 +19,7 @@ const words = {
     "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
   again: (day: string) =>
-    `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả, với từng phiếu đã đếm, đến hết ${day}. Ông/bà không cần làm gì thêm.`,
+    `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}. Ông/bà không cần làm gì thêm.`,
   cancelled: {
     subject: (title: string) => `Đã hủy phiên bỏ phiếu: ${title}`,
     tell: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",

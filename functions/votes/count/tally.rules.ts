@@ -1,14 +1,21 @@
-import type { DatedRule } from "../../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Answer, Candidate, CandidateResult, Session } from "../../../schemas/session.ts";
-import { candidatesOf, hasPlaces, placesOf, votersOf } from "../rounds.rules.ts";
-import { type Count, countAnswers, quorumForAll, ruleFor } from "../thresholds.rules.ts";
+import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
+import { candidatesOf, hasPlaces, poolsOf, votersOf } from "../rounds.rules.ts";
+import { type Count, countAnswers, quorumForAll } from "../thresholds.rules.ts";
 
 /** The opened ballots of a round, and what became of the list meanwhile. */
 type Poll = {
   readonly session: Pick<
     Session,
-    "electorate" | "candidates" | "results" | "flagPlaces" | "regulations"
+    | "electorate"
+    | "candidates"
+    | "results"
+    | "flagPlaces"
+    | "placesByKind"
+    | "regulations"
+    | "rules"
   >;
   readonly round: number;
   /** The day whose rules apply. */
@@ -46,27 +53,42 @@ type Verdict = Pick<CandidateResult, "outcome" | "why">;
  */
 export const tally = (poll: Poll): Tally => {
   const { session, round, day, ballots, gone, frozen = nobody, damaged = false } = poll;
-  const { electorate, regulations } = session;
+  const { electorate } = session;
   const out = { gone, frozen, damaged };
   const candidates = candidatesOf(session, round);
   const answers = ballots.flatMap((ballot) => ballot.answers);
   const mayVote = votersOf(session, round).length;
-  const quorum = quorumForAll(candidates, electorate, day, regulations);
+  const quorum = quorumForAll(candidates, electorate, day, session);
   const quorate = ballots.length >= quorum && mayVote > 0;
 
   const counts = candidates.map((candidate) => {
-    const rule = ruleFor(candidate.award, day, regulations);
-    return { candidate, rule, count: countAnswers(candidate, electorate, answers, rule) };
+    const rule = sessionRule(session, candidate.award, day);
+    const count = countAnswers(candidate, electorate, answers, rule);
+    const cast = count.agree + count.disagree + count.returned + count.abstain;
+    return {
+      candidate,
+      rule,
+      count,
+      enoughBallots: quorate && cast >= rule.minBallots,
+    };
   });
   const runners = counts
+    .filter(({ enoughBallots }) => enoughBallots)
     .filter(({ candidate, count }) => hasPlaces(candidate) && mayWin(count, candidate, out))
     .map(({ candidate, rule, count }) => ({
       ...candidate,
+      appraisedScore: rule.ties === "by-score" ? candidate.appraisedScore : undefined,
       agree: count.agree,
       preferred: isPreferred(candidate, rule),
     }));
-  const places = placesOf(session, round);
-  const standings = places === undefined ? undefined : fillPlaces(runners, places);
+  const standings = new Map(
+    poolsOf(session, round).flatMap(({ nominationIds, places }) => [
+      ...fillPlaces(
+        runners.filter(({ nominationId }) => nominationIds.includes(nominationId)),
+        places,
+      ),
+    ]),
+  );
 
   return {
     members: electorate.length,
@@ -74,11 +96,11 @@ export const tally = (poll: Poll): Tally => {
     present: ballots.length,
     quorum,
     quorate,
-    candidates: counts.map(({ candidate, rule, count }) => {
-      const standing = quorate ? standings?.get(candidate.nominationId) : undefined;
+    candidates: counts.map(({ candidate, rule, count, enoughBallots }) => {
+      const standing = standings.get(candidate.nominationId);
       const { passed, sentBack, ...numbers } = count;
       const verdict =
-        before(candidate, count, out, quorate) ??
+        before(candidate, count, out, enoughBallots) ??
         verdictOf({ passed, sentBack }, standing, round < rule.rounds);
       return {
         nominationId: candidate.nominationId,
@@ -105,13 +127,13 @@ const before = (
   { nominationId }: Candidate,
   { members, recused }: Count,
   { gone, frozen, damaged }: Out,
-  quorate: boolean,
+  enoughBallots: boolean,
 ): Verdict | undefined => {
   if (gone.has(nominationId)) return { outcome: "not-chosen", why: "withdrawn" };
   if (damaged) return { outcome: "waiting", why: "ballots-damaged" };
   if (frozen.has(nominationId)) return { outcome: "waiting", why: "frozen" };
   if (members === recused) return { outcome: "waiting", why: "nobody-may-vote" };
-  if (!quorate) return { outcome: "waiting", why: "no-quorum" };
+  if (!enoughBallots) return { outcome: "waiting", why: "no-quorum" };
   return undefined;
 };
 
@@ -142,7 +164,7 @@ type Runner = Pick<Candidate, "nominationId" | "appraisedScore"> & {
   readonly preferred: boolean;
 };
 
-const isPreferred = ({ workers }: Candidate, { womenFirst }: DatedRule): boolean =>
+const isPreferred = ({ workers }: Candidate, { womenFirst }: VoteRule): boolean =>
   workers !== undefined &&
   womenFirst !== undefined &&
   workers.women * 100 >= womenFirst.percent * workers.all;

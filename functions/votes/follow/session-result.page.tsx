@@ -1,11 +1,14 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { CandidateResult, Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/session.ts";
 import { DataTable } from "../../frame/parts/data-table.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
+import { dayOf } from "../../frame/pure/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
 import { EntryLists } from "../entry-lists.page.tsx";
 import { receiptWords } from "../receipts/receipts.words.ts";
 import { finalResults, resultSentence } from "../results.rules.ts";
+import type { PublishedResult } from "../secrecy.rules.ts";
 import { voteWords } from "../votes.words.ts";
 import { sessionWords } from "./sessions.words.ts";
 
@@ -17,6 +20,13 @@ export const SessionResultPart = ({ language, session }: Props) => {
   const results = finalResults(session);
   const awards = [...new Set(results.map(({ award }) => award))];
   const unanimous = results.filter((result) => result.unanimous).map(({ name }) => name);
+  const anyQuorum = session.results.some(({ quorate }) => quorate);
+  const bases = new Set(
+    awards.map((award) => {
+      const { absent, basis } = sessionRule(session, award, dayOf(session.opensAt));
+      return voteWords[language].basis[absent][basis];
+    }),
+  );
   return (
     <>
       <h2>{words.results}</h2>
@@ -26,7 +36,9 @@ export const SessionResultPart = ({ language, session }: Props) => {
       {session.results.map(({ round, present, mayVote, quorum, quorate }) => (
         <p>
           {session.results.length > 1 && `${words.round} ${round}: `}
-          {words.quorum(present, mayVote, quorum)} {quorate ? words.quorate : words.inquorate}
+          {quorate || mayVote === 0
+            ? `${words.quorum(present, mayVote, quorum)} ${quorate ? words.quorate : words.inquorate}`
+            : voteWords[language].noQuorum(present, mayVote, quorum)}
         </p>
       ))}
       {session.results.map(
@@ -37,7 +49,10 @@ export const SessionResultPart = ({ language, session }: Props) => {
             </Notice>
           ),
       )}
-      <p>{words.basis}</p>
+      {anyQuorum && Array.from(bases, (basis) => <p>{basis}</p>)}
+      {anyQuorum && session.placesByKind && (
+        <p>{voteWords[language].placesByKind(session.placesByKind)}</p>
+      )}
       {awards.map((award) => (
         <ResultTable
           language={language}
@@ -51,7 +66,7 @@ export const SessionResultPart = ({ language, session }: Props) => {
           <p>{words.unanimous(unanimous.join("; "))}</p>
         </Notice>
       )}
-      <EntryLists language={language} session={session} />
+      {anyQuorum && <EntryLists language={language} session={session} />}
       <p>
         <a href={`/receipts?session=${session.id}`}>{receiptWords[language].link}</a>
       </p>
@@ -68,13 +83,14 @@ export const SessionResultPart = ({ language, session }: Props) => {
 
 type TableProps = Props & {
   readonly caption: string;
-  readonly results: readonly CandidateResult[];
+  readonly results: readonly PublishedResult[];
 };
 
 const ResultTable = ({ language, session, caption, results }: TableProps) => {
   const words = sessionWords[language].show;
   const { columns } = words;
   const ranked = results.some(({ rank }) => rank !== undefined);
+  const hasCounts = results.some(({ withheld }) => !withheld);
   const counted = (key: "agree" | "disagree" | "returned" | "abstain" | "recused" | "absent") =>
     ({ key, title: columns[key], numeric: true }) as const;
   return (
@@ -83,10 +99,9 @@ const ResultTable = ({ language, session, caption, results }: TableProps) => {
       columns={[
         { key: "name", title: columns.name },
         ...(ranked ? [{ key: "rank", title: columns.rank, numeric: true } as const] : []),
-        counted("agree"),
-        counted("disagree"),
-        counted("returned"),
-        counted("abstain"),
+        ...(hasCounts
+          ? [counted("agree"), counted("disagree"), counted("returned"), counted("abstain")]
+          : []),
         counted("recused"),
         counted("absent"),
         { key: "needed", title: columns.needed, numeric: true },
@@ -95,10 +110,10 @@ const ResultTable = ({ language, session, caption, results }: TableProps) => {
       rows={results.map((result) => ({
         name: result.name,
         rank: result.rank === undefined ? "–" : String(result.rank),
-        agree: String(result.agree),
-        disagree: String(result.disagree),
-        returned: String(result.returned),
-        abstain: String(result.abstain),
+        agree: result.withheld ? "–" : String(result.agree),
+        disagree: result.withheld ? "–" : String(result.disagree),
+        returned: result.withheld ? "–" : String(result.returned),
+        abstain: result.withheld ? "–" : String(result.abstain),
         recused: String(result.recused),
         absent: String(result.absent),
         needed: words.neededOf(result.needed, result.basis),

@@ -3,12 +3,14 @@ import { regulations } from "../../../schemas/catalogue/regulations.ts";
 import type { MinutesMember, MinutesPaper } from "../../../schemas/papers/paper.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
+import type { VoteRule } from "../../../schemas/vote-rule.ts";
 import { dayInWords, dayOf, inForce, momentInWords } from "../../frame/pure/dates.ts";
 import { basesByHand, regulationBases } from "../../nominations/letter/bases.rules.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
 import { opinionStory } from "../opinion/opinion-story.rules.ts";
 import { finalResults, lastTie } from "../results.rules.ts";
-import { ruleFor } from "../thresholds.rules.ts";
+import { voteWords } from "../votes.words.ts";
 import {
   type MinutesFacts,
   minutesOfMembers,
@@ -162,32 +164,45 @@ const minutesOfChair = ({ session, chair }: Pick<MinutesFacts, "session" | "chai
 const minutesOfThreshold = (session: Session): string[] => {
   const day = dayOf(session.opensAt);
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
-  const bases = new Set(awards.map((award) => ruleFor(award, day, session.regulations).basis));
+  const bases = awards.map((award) => {
+    const { absent, basis } = sessionRule(session, award, day);
+    return voteWords.vi.basis[absent][basis];
+  });
   return [
-    ...awards.map((award) => thresholdOf(session, award)),
-    ...Array.from(bases, (basis) => words.basis[basis]),
+    ...awards.flatMap((award) => thresholdOf(session, award)),
+    ...new Set(bases),
+    ...(session.placesByKind ? [voteWords.vi.placesByKind(session.placesByKind)] : []),
   ];
 };
 
-const thresholdOf = ({ opensAt, results, regulations }: Session, award: AwardCode): string => {
-  const { passing, citation, unconfirmed } = ruleFor(award, dayOf(opensAt), regulations);
-  const name = awardTitle(award, "vi");
-  const rule = passing === "majority" ? words.majority(name) : words.percent(name, passing.percent);
-  const source =
-    citation === undefined
-      ? words.byDefault
-      : `${words.by(citation)}${unconfirmed === undefined ? "" : words.unconfirmed}`;
-  const world = results
+/** Under an unconfirmed rule the minutes state only the votes that were needed, not the share or a source. */
+const thresholdOf = (session: Session, award: AwardCode): string[] => {
+  const { passing, citation, unconfirmed } = sessionRule(session, award, dayOf(session.opensAt));
+  const confirmed = citation !== undefined && unconfirmed === undefined;
+  const numbers = session.results
     .flatMap(({ candidates }) => candidates)
     .filter((one) => one.award === award && one.basis > 0)
-    .map(({ needed, basis }) =>
-      words.needed(
-        needed,
-        basis,
-        passing === "majority"
-          ? words.majorityArithmetic(needed, basis)
-          : words.percentArithmetic(needed, basis, passing.percent),
-      ),
-    );
-  return `${[`${rule}${source}`, ...new Set(world)].join("; ")}.`;
+    .map(({ needed, basis }) => {
+      const line = words.needed(needed, basis);
+      return confirmed ? `${line} (${arithmeticOf(passing, needed, basis)})` : line;
+    });
+  const parts = [
+    ...(confirmed ? [`${shareOf(passing)}${words.by(citation)}`] : []),
+    ...new Set(numbers),
+  ];
+  return parts.length === 0 ? [] : [`${awardTitle(award, "vi")}: ${parts.join("; ")}.`];
+};
+
+const shareOf = (passing: VoteRule["passing"]): string => {
+  if (passing === "majority") return words.majority;
+  return words.atLeast(
+    "percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`,
+  );
+};
+
+const arithmeticOf = (passing: VoteRule["passing"], needed: number, basis: number): string => {
+  if (passing === "majority") return words.majorityArithmetic(needed, basis);
+  return "percent" in passing
+    ? words.shareArithmetic(needed, basis, passing.percent, 100)
+    : words.shareArithmetic(needed, basis, passing.parts, passing.of);
 };

@@ -1,3 +1,5 @@
+import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+
 /** A calculation that no line break parts. */
 const whole = (text: string) => text.replaceAll(" ", "\u00a0");
 
@@ -70,23 +72,19 @@ export const minutesWords = {
   quorate: ": đủ điều kiện.",
   inquorate: ": không đủ điều kiện, các đề nghị được giữ lại cho phiên sau.",
 
-  percent: (award: string, percent: number) =>
-    `${award}: từ ${percent}% tổng số thành viên trở lên`,
-  majority: (award: string) => `${award}: trên một nửa tổng số thành viên`,
-  by: (citation: string) => `, theo ${citation}`,
-  byDefault: ", mức hệ thống đặt sẵn, Nghị định không định riêng",
-  unconfirmed: " (tỷ lệ cần đối chiếu với văn bản)",
-  needed: (needed: number, basis: number, arithmetic: string) =>
-    `xét trên ${basis} thành viên: cần ${needed} phiếu đồng ý (${arithmetic})`,
-  percentArithmetic: (needed: number, basis: number, percent: number) =>
-    whole(`${needed} × 100 ≥ ${percent} × ${basis}`),
-  majorityArithmetic: (needed: number, basis: number) => whole(`${needed} × 2 > ${basis}`),
-  basis: {
-    "without-recused":
-      "Số phải đạt tính trên tất cả thành viên, cả người vắng mặt. Thành viên cùng đơn vị hoặc cùng tỉnh không bỏ phiếu cho đối tượng đó và không tính vào tổng số khi xét đối tượng đó.",
-    "all-members":
-      "Số phải đạt tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu cho đối tượng đó.",
+  withheld: {
+    noQuorum: "Không công bố số phiếu vì không đủ số thành viên bỏ phiếu.",
+    tooFew: `Không công bố số phiếu của đối tượng có dưới ${sessionRules.leastSecret} phiếu, để giữ bí mật lá phiếu.`,
   },
+
+  atLeast: (share: string) => `từ ${share} tổng số thành viên trở lên`,
+  majority: "trên một nửa tổng số thành viên",
+  by: (citation: string) => `, theo ${citation}`,
+  needed: (needed: number, basis: number) =>
+    `xét trên ${basis} thành viên: cần ${needed} phiếu đồng ý`,
+  shareArithmetic: (needed: number, basis: number, parts: number, of: number) =>
+    whole(`${needed} × ${of} ≥ ${parts} × ${basis}`),
+  majorityArithmetic: (needed: number, basis: number) => whole(`${needed} × 2 > ${basis}`),
 
   round: (round: number) => `Vòng ${round}`,
   why: {
@@ -105,8 +103,11 @@ export const minutesWords = {
   womenFirst: { chosen: "Được chọn, theo tỷ lệ nữ", not: "Xếp sau, theo tỷ lệ nữ" },
   tied: { again: "Vào vòng hai", last: "Vẫn bằng phiếu" },
   lastPlace: "Bằng nhau ở vị trí cuối",
-  places: (places: number) =>
-    `Xếp hạng: theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định. Số cờ còn được đề nghị: ${String(places).padStart(2, "0")}.`,
+  ranking: {
+    "by-score": "Xếp hạng: theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
+    "votes-only": "Xếp hạng: theo số phiếu đồng ý.",
+  },
+  places: (places: number) => `Số cờ còn được đề nghị: ${String(places).padStart(2, "0")}.`,
   preferred: (percent: number, citation: string, names: string) =>
     ` Bằng nhau ở vị trí cuối thì ưu tiên tập thể có từ ${percent}% là nữ, theo ${citation}: ${names}.`,
   womenOf: (name: string, women: number, all: number) => `${name} (${women}/${all} người là nữ)`,

@@ -2,17 +2,17 @@ import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
-import type { Candidate, Voter } from "../../../schemas/session.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/session.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { workersIn } from "../../nominations/describe/reported-figures.rules.ts";
 import { restsSince } from "../../nominations/freeze.rules.ts";
 import { totalOf } from "../../nominations/scores/scores.rules.ts";
 import type { World } from "../../world.ts";
+import { appliesTo, ruleFor, rulesForList } from "../applicable-rule.rules.ts";
 import { hasPlaces } from "../rounds.rules.ts";
 import { recusedFrom } from "../seats.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { Listing } from "../session-nominations.ts";
-import { ruleFor } from "../thresholds.rules.ts";
 import { whyNotListed, type WhyNotListed } from "./why-not-listed.rules.ts";
 
 /** A nomination that waits and cannot be voted on now. */
@@ -26,6 +26,8 @@ export type CheckedList = {
   readonly electorate: readonly Voter[];
   /** Those entered by hand that hold for the body on that day. */
   readonly regulations: readonly VoteRegulation[];
+  /** The rule of each award among the nominations that are fit. */
+  readonly rules: NonNullable<Session["rules"]>;
 };
 
 /**
@@ -53,9 +55,11 @@ export const checkList =
       ...member,
       recusedFrom: recusedFrom(units, candidates),
     }));
-    const regulations = entered.filter(
-      ({ bodies, from }) => bodies.includes(body.kind) && from <= day,
-    );
+    const voting = {
+      body: body.kind,
+      clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
+    };
+    const regulations = entered.filter((one) => appliesTo(one, voting) && one.from <= day);
     const unfit = nominations.flatMap((nomination) => {
       const rest = restsSince(nomination);
       const why = whyNotListed({
@@ -64,14 +68,15 @@ export const checkList =
         published: nomination.published,
         campaign,
         electorate,
-        rule: ruleFor(nomination.award, day, regulations),
+        rule: ruleFor(voting, nomination.award, day, regulations),
         day,
       });
       return why ? [{ nomination, why }] : [];
     });
     const out = new Set(unfit.map(({ nomination }) => nomination.id));
+    const fit = candidates.filter(({ nominationId }) => !out.has(nominationId));
     return {
-      fit: candidates.filter(({ nominationId }) => !out.has(nominationId)),
+      fit,
       leftOut: [
         ...unfit,
         ...elsewhere.map(({ nomination, title }) => ({
@@ -81,6 +86,7 @@ export const checkList =
       ],
       electorate,
       regulations,
+      rules: rulesForList(voting, fit, day, regulations),
     };
   };
 

@@ -140,7 +140,7 @@ const formPage = async (
 ): Promise<Reply> => {
   const { visit, season, body, waiting } = desk;
   const day = dayOf(world.clock.now());
-  const { fit, leftOut, electorate, regulations } = await checkList(world)(season, body, waiting, {
+  const { fit, leftOut, electorate, rules } = await checkList(world)(season, body, waiting, {
     day,
     ticked: errors.length > 0 ? form.nominations : [],
   });
@@ -150,7 +150,7 @@ const formPage = async (
     bodyName: nameOf(desk),
     seasonName: season.name,
     ...{ fit, leftOut, electorate },
-    quorum: quorumForAll(fit, electorate, day, regulations),
+    quorum: quorumForAll(fit, electorate, day, { rules }),
     form,
     errors,
   });

@@ -59,6 +59,8 @@ export const openingWords = catalogue({
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
         "kept-long": () => "Lý do để lại phiên sau dài hơn 1.000 ký tự",
+        "no-places-of-kind": (names: string) =>
+          `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
         "no-places": () =>
           "Cụm đã đề nghị đủ số Cờ thi đua của đợt này; xin bỏ chọn các đề nghị Cờ",
       },
@@ -109,13 +111,25 @@ export const openingWords = catalogue({
         `Trong đó có quy định số ${number} của ${issuer}.`,
       passing: {
         percent: (percent: number) => `Đạt khi từ ${percent}% trở lên đồng ý`,
+        share: (parts: number, of: number) => `Đạt khi từ ${parts}/${of} trở lên đồng ý`,
         majority: "Đạt khi trên một nửa đồng ý",
       },
       basis: {
-        "without-recused":
-          "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
-        "all-members":
-          "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
+        counted: {
+          "without-recused":
+            "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
+          "all-members":
+            "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
+        },
+        "left-out": {
+          "without-recused": "tính trên số thành viên đã bỏ phiếu cho đối tượng đó",
+          "all-members":
+            "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
+        },
+      },
+      ties: {
+        "by-score": "Xếp theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
+        "votes-only": "Chỉ xếp theo số phiếu đồng ý, không xét điểm thẩm định.",
       },
       returning: (parts: number, of: number) =>
         `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
@@ -123,10 +137,9 @@ export const openingWords = catalogue({
         rounds === 1
           ? "Bằng nhau ở vị trí cuối cùng thì chủ tọa quyết định ngay, không bỏ phiếu lại."
           : `Bằng nhau ở vị trí cuối cùng thì bỏ phiếu lại; nhiều nhất ${rounds} vòng, sau đó chủ tọa quyết định.`,
-      places: (places: number) =>
-        `Cụm còn được đề nghị ${places} Cờ; xếp theo số phiếu đồng ý, rồi điểm thẩm định.`,
+      places: (places: number) => `Cụm còn được đề nghị ${places} Cờ.`,
       source: (source: string) => `Căn cứ: ${source}.`,
-      usualSource: (source: string) => `Căn cứ: mặc định của hệ thống, cùng thời kỳ ${source}.`,
+      defaultSource: "Mức mặc định của hệ thống, chưa có quy định xác nhận.",
       unconfirmed: "Chưa đối chiếu với nguyên văn nghị định.",
       then: "Mở rồi thì không sửa được danh sách và thành phần; có thể gia hạn, nhắc, hoặc hủy phiên khi chưa kiểm phiếu.",
       open: "Mở phiên và gửi thư mời",
@@ -191,6 +204,8 @@ export const openingWords = catalogue({
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
         "kept-long": () =>
           "The reason for leaving some to a later session is longer than 1,000 characters",
+        "no-places-of-kind": (names: string) =>
+          `The cluster has no flag left this season for this kind of nominee; untick: ${names}`,
         "no-places": () => "The cluster has put forward all its flags; please untick the flags",
       },
     },
@@ -235,11 +250,22 @@ export const openingWords = catalogue({
         `Among them is regulation ${number} of ${issuer}.`,
       passing: {
         percent: (percent: number) => `Passes if ${percent}% or more agree`,
+        share: (parts: number, of: number) => `Passes if ${parts}/${of} or more agree`,
         majority: "Passes if more than half agree",
       },
       basis: {
-        "without-recused": "of all members who may vote on the nominee, absent ones included",
-        "all-members": "of all members, absent and recused ones included",
+        counted: {
+          "without-recused": "of all members who may vote on the nominee, absent ones included",
+          "all-members": "of all members, absent and recused ones included",
+        },
+        "left-out": {
+          "without-recused": "of the members who voted on the nominee",
+          "all-members": "of the members who voted on the nominee and those who are recused",
+        },
+      },
+      ties: {
+        "by-score": "Nominees are ranked by agreeing votes, then by appraised score.",
+        "votes-only": "Nominees are ranked by agreeing votes only, not by appraised score.",
       },
       returning: (parts: number, of: number) =>
         `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
@@ -247,10 +273,9 @@ export const openingWords = catalogue({
         rounds === 1
           ? "Between equals at the last place the chair decides at once, without another round."
           : `Equals at the last place are voted on again, ${rounds} rounds at most; then the chair decides.`,
-      places: (places: number) =>
-        `The cluster may still put forward ${places} flags, by agreeing votes, then by appraised score.`,
+      places: (places: number) => `The cluster may still put forward ${places} flags.`,
       source: (source: string) => `Basis: ${source}.`,
-      usualSource: (source: string) => `Basis: default of the system, at the time of ${source}.`,
+      defaultSource: "A default of the system; no regulation confirms it yet.",
       unconfirmed: "Not compared with the text of the decree.",
       then: "List and electorate cannot be changed after the opening; the session can be extended, reminded of, or cancelled until it is counted.",
       open: "Open the session and send the invitations",

@@ -1,4 +1,3 @@
-import type { DatedRule } from "../../../schemas/catalogue/vote-rules.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
@@ -9,9 +8,12 @@ import { SummaryList } from "../../frame/parts/summary-list.tsx";
 import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
 import type { Frame } from "../../frame/pure/frame.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
+import { describeRule } from "../describe-rule.rules.ts";
 import { sessionWords } from "../follow/sessions.words.ts";
 import { hasPlaces, votersOf } from "../rounds.rules.ts";
-import { quorumForAll, reachOf, ruleFor } from "../thresholds.rules.ts";
+import { quorumForAll, reachOf } from "../thresholds.rules.ts";
+import { voteWords } from "../votes.words.ts";
 import { LeftOutList } from "./open-session.page.tsx";
 import { openingWords } from "./opening.words.ts";
 import type { SessionForm } from "./session-form.rules.ts";
@@ -75,7 +77,7 @@ const Facts = ({ frame: { language }, session }: Pick<Props, "frame" | "session"
 
 const Invited = ({ frame: { language }, session }: Pick<Props, "frame" | "session">) => {
   const words = openingWords[language].preview;
-  const { candidates, electorate, opensAt, regulations } = session;
+  const { candidates, electorate, opensAt } = session;
   const invited = votersOf(session, 1);
   const rest = electorate.filter((voter) => !invited.includes(voter));
   const nameOf = (id: string) => candidates.find((one) => one.nominationId === id)?.name ?? id;
@@ -85,7 +87,7 @@ const Invited = ({ frame: { language }, session }: Pick<Props, "frame" | "sessio
       <p>
         {words.invited(invited.length)}{" "}
         {words.quorum(
-          quorumForAll(candidates, electorate, dayOf(opensAt), regulations),
+          quorumForAll(candidates, electorate, dayOf(opensAt), session),
           invited.length,
         )}
       </p>
@@ -120,7 +122,10 @@ const Confirm = ({ frame, session, form }: Props) => {
 
 type ListToVoteProps = {
   readonly language: Language;
-  readonly session: Pick<Session, "candidates" | "electorate" | "opensAt" | "regulations">;
+  readonly session: Pick<
+    Session,
+    "candidates" | "electorate" | "opensAt" | "regulations" | "rules"
+  >;
 };
 
 /** What a session votes on, and how many must agree to each nominee, before anybody has voted. */
@@ -140,7 +145,7 @@ const ListToVote = ({ language, session }: ListToVoteProps) => {
         const { mayVote, needed, basis } = reachOf(
           candidate,
           session.electorate,
-          ruleFor(candidate.award, day, session.regulations),
+          sessionRule(session, candidate.award, day),
         );
         return {
           name: candidate.name,
@@ -155,7 +160,10 @@ const ListToVote = ({ language, session }: ListToVoteProps) => {
 
 type SessionRulesProps = {
   readonly language: Language;
-  readonly session: Pick<Session, "candidates" | "opensAt" | "flagPlaces" | "regulations">;
+  readonly session: Pick<
+    Session,
+    "candidates" | "opensAt" | "flagPlaces" | "placesByKind" | "regulations" | "rules"
+  >;
 };
 
 /** How a session will be counted: the rule of each of its awards on its day, with where it stands. */
@@ -175,7 +183,7 @@ const SessionRules = ({ language, session }: SessionRulesProps) => {
         <>
           <h3>{awardTitle(award, language)}</h3>
           <ul>
-            {linesOf(ruleFor(award, day, regulations), hasPlaces({ award }), language).map(
+            {describeRule(sessionRule(session, award, day), hasPlaces({ award }), language).map(
               (line) => (
                 <li>{line}</li>
               ),
@@ -184,22 +192,7 @@ const SessionRules = ({ language, session }: SessionRulesProps) => {
         </>
       ))}
       {session.flagPlaces !== undefined && <p>{words.places(session.flagPlaces)}</p>}
+      {session.placesByKind && <p>{voteWords[language].placesByKind(session.placesByKind)}</p>}
     </section>
   );
-};
-
-const linesOf = (rule: DatedRule, places: boolean, language: Language): string[] => {
-  const words = openingWords[language].preview;
-  const { passing, basis, returning, rounds, award, source, decree, unconfirmed } = rule;
-  const share =
-    passing === "majority" ? words.passing.majority : words.passing.percent(passing.percent);
-  return [
-    `${share}, ${words.basis[basis]}.`,
-    words.returning(returning.parts, returning.of),
-    ...(places ? [words.rounds(rounds)] : []),
-    [
-      award === "other" ? words.usualSource(decree) : words.source(source),
-      ...(unconfirmed === undefined ? [] : [words.unconfirmed]),
-    ].join(" "),
-  ];
 };

@@ -50,6 +50,7 @@ export type SessionFormError = {
     | "no-electorate"
     | "left-out"
     | "no-places"
+    | "no-places-of-kind"
     | "kept-missing"
     | "kept-long";
   /** Nominees that it is about. */

@@ -1,4 +1,3 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
@@ -7,12 +6,12 @@ import { after, dayOf, secondsBetween } from "../../frame/pure/dates.ts";
 import { StaleWrite, Unavailable } from "../../frame/pure/errors.ts";
 import { withAwards } from "../../nominations/past-awards.ts";
 import type { World } from "../../world.ts";
-import { finalResults } from "../results.rules.ts";
-import { hasPlaces, isUnderWay } from "../rounds.rules.ts";
+import { hasPlaces, isUnderWay, withPlaceKinds } from "../rounds.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import { waitingNominations, type Waiting } from "../session-nominations.ts";
 import { voteWords } from "../votes.words.ts";
 import { type CheckedList, checkList } from "./check-list.ts";
+import { placesLeft } from "./places.rules.ts";
 import { readSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
 
 /** The session that is open now, or why none was opened; `elsewhere`: another has the whole list. */
@@ -144,11 +143,9 @@ export const prepareSession =
         errors: [{ field: "keptReason", problem: "kept-missing", names }],
       };
     }
-    const flagPlaces = placesLeft(opening);
-    const flags = candidates.some(({ award }) => awardOf(award).perCluster);
-    if (flags && flagPlaces !== undefined && flagPlaces < 1) {
-      return { outcome: "refused", errors: [{ field: "nominations", problem: "no-places" }] };
-    }
+    const placed = listWithPlaces(opening, candidates, list);
+    const noPlaces = placesError(placed);
+    if (noPlaces) return { outcome: "refused", errors: [noPlaces] };
     const { opensAt, closesAt, agenda, form } = read;
     const regulations = list.regulations.filter(({ awards }) =>
       candidates.some(({ award }) => awards.includes(award)),
@@ -165,6 +162,7 @@ export const prepareSession =
       ...(agenda.length > 0 && { agenda: [...agenda] }),
       ...cancelledBefore(waiting.earlier, wanted),
       ...(regulations.length > 0 && { regulations }),
+      rules: Object.fromEntries(candidates.map(({ award }) => [award, list.rules[award]])),
       ...(keptBack.length > 0 && {
         keptBack: {
           reason: read.form.keptReason,
@@ -175,8 +173,7 @@ export const prepareSession =
         ...voter,
         recusedFrom: voter.recusedFrom.filter((id) => wanted.has(id)),
       })),
-      candidates,
-      ...(flags && flagPlaces !== undefined && { flagPlaces }),
+      ...placed,
       opensAt,
       ...(opensAt > now && { calledAt: now }),
       closesAt,
@@ -231,17 +228,41 @@ const listError = (
   return { field: "nominations", problem: "left-out", names };
 };
 
-/**
- * Flags that a cluster may still put forward: those given count, and those that a session which is
- * not over may give, to no more nominees than it has. The council has no quota.
- */
-const placesLeft = ({ season, body, waiting }: Opening): number | undefined => {
-  if (body.kind === "council") return undefined;
-  const taken = waiting.earlier.map((session) =>
-    session.state !== "announced" && session.state !== "cancelled"
-      ? Math.min(session.flagPlaces ?? 0, session.candidates.filter(hasPlaces).length)
-      : finalResults(session).filter((result) => result.outcome === "chosen" && hasPlaces(result))
-          .length,
-  );
-  return taken.reduce((left, places) => left - places, season.flagsPerCluster);
+type PlacedList = Pick<Session, "candidates" | "flagPlaces" | "placesByKind">;
+
+/** A nominee for whom no place is left could only lose, so it is not put to a vote. */
+const placesError = ({
+  candidates,
+  flagPlaces,
+  placesByKind,
+}: PlacedList): SessionFormError | undefined => {
+  if (flagPlaces !== undefined && flagPlaces < 1)
+    return { field: "nominations", problem: "no-places" };
+  const names = candidates
+    .filter(({ placeKind }) => placeKind !== undefined && placesByKind?.[placeKind] === 0)
+    .map(({ name }) => name);
+  return names.length > 0
+    ? { field: "nominations", problem: "no-places-of-kind", names }
+    : undefined;
+};
+
+/** The session's list with its places. The council has no quota, nor has a list without flags. */
+const listWithPlaces = (
+  { season, body, waiting }: Opening,
+  candidates: Session["candidates"],
+  { rules }: CheckedList,
+): PlacedList => {
+  const flag = candidates.find(hasPlaces);
+  if (body.kind === "council" || !flag) return { candidates };
+  const allianceIds = body.cluster.members;
+  const places = placesLeft({
+    seasonPlaces: season.flagsPerCluster,
+    byKind: rules[flag.award]?.placesByKind,
+    allianceIds,
+    earlier: waiting.earlier,
+  });
+  return {
+    ...places,
+    candidates: places.placesByKind ? withPlaceKinds(candidates, allianceIds) : candidates,
+  };
 };

@@ -1,10 +1,10 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { VoteRule } from "../../../schemas/catalogue/vote-rules.ts";
 import type { Freeze } from "../../../schemas/freeze.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
 import type { Candidate, Voter } from "../../../schemas/session.ts";
+import type { VoteRule } from "../../../schemas/vote-rule.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import { reachOf } from "../thresholds.rules.ts";
 

@@ -102,7 +102,7 @@ const seatsFor = async (
 
 const mayDecide = async (
   { registry, clock }: Pick<World, "clock" | "registry">,
-  { candidates, ...session }: Session,
+  session: Session,
   { person }: SeatHolder,
 ): Promise<boolean> => {
   const tied = lastTie(session)?.tied ?? [];
@@ -110,7 +110,7 @@ const mayDecide = async (
   const own = await registry.organisations([
     ...new Set(seats.map(({ organisationId }) => organisationId)),
   ]);
-  const recused = recusedFrom(own, candidates);
+  const recused = recusedFrom(own, session.candidates);
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
 };
 

@@ -19,6 +19,7 @@ export const chairWords = catalogue({
     },
     choose: (places: number) =>
       places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
+    chooseAmong: (places: number, names: string) => `Chọn ${places} trong số: ${names}.`,
     chooseHint: "Đối tượng không được chọn sẽ nhận lý do của ông/bà.",
     reason: "Lý do",
     reasonHint:
@@ -37,6 +38,7 @@ export const chairWords = catalogue({
     errors: {
       count: (places: number) =>
         places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
+      kinds: () => "Số cờ chia theo loại: xin chọn đúng số đối tượng trong từng nhóm",
       "reason-missing": () => "Cần lý do, ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
       "reason-long": () => "Lý do dài hơn 1.000 ký tự",
     },
@@ -58,6 +60,7 @@ export const chairWords = catalogue({
     },
     choose: (places: number) =>
       places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
+    chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
     chooseHint: "Whoever is not chosen is told your reason.",
     reason: "Reason",
     reasonHint:
@@ -75,6 +78,7 @@ export const chairWords = catalogue({
     errors: {
       count: (places: number) =>
         places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
+      kinds: () => "Places are divided by kind: choose the stated number from each group",
       "reason-missing": () => "Say why, for example: A longer record, more members",
       "reason-long": () => "The reason is longer than 1,000 characters",
     },

@@ -8,7 +8,9 @@ import { Notice } from "../../frame/parts/notice.tsx";
 import { SummaryList } from "../../frame/parts/summary-list.tsx";
 import { dateAndTime } from "../../frame/pure/dates.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import type { ChairPaper } from "./chair.rules.ts";
+import type { ChairError, ChairPaper } from "./chair.rules.ts";
+import type { PlacePool } from "../rounds.rules.ts";
+import { publishedResults } from "../secrecy.rules.ts";
 import { chairWords } from "./chair.words.ts";
 
 type Props = {
@@ -16,7 +18,7 @@ type Props = {
   readonly session: Session;
   readonly paper: ChairPaper;
   readonly typed: { readonly chosen: readonly string[]; readonly reason: string };
-  readonly errors: readonly ("count" | "reason-missing" | "reason-long")[];
+  readonly errors: readonly ChairError[];
 };
 
 /** Asks the chair who of the equal nominees gets the places that are left, and why. */
@@ -24,16 +26,25 @@ export const DecideTiePage = ({ frame, session, paper, typed, errors: wrong }: P
   const { language } = frame;
   const words = chairWords[language];
   const errors = wrong.map((problem) => ({
-    field: problem === "count" ? "chosen" : "reason",
+    field: problem === "count" || problem === "kinds" ? "chosen" : "reason",
     message: words.errors[problem](paper.places),
   }));
   const due = session.chairWait?.due;
   const fields = { language, errors };
+  const pools = (paper.pools ?? []).filter(({ places }) => places > 0);
+  const describePool = ({ nominationIds, places }: PlacePool): string =>
+    words.chooseAmong(
+      places,
+      session.candidates
+        .filter(({ nominationId }) => nominationIds.includes(nominationId))
+        .map(({ name }) => name)
+        .join("; "),
+    );
   const choice = {
     ...fields,
     name: "chosen",
     label: words.choose(paper.places),
-    hint: words.chooseHint,
+    hint: [...(pools.length > 1 ? pools.map(describePool) : []), words.chooseHint].join(" "),
     options: session.candidates
       .filter(({ nominationId }) => paper.offered.includes(nominationId))
       .map(({ nominationId, name, organisationName, province }) => ({
@@ -80,7 +91,11 @@ const Counts = ({ frame, session, paper }: Pick<Props, "frame" | "session" | "pa
   const candidates = session.candidates.filter(({ nominationId }) =>
     paper.offered.includes(nominationId),
   );
-  const counts = session.results.flatMap(({ round, candidates: counted }) =>
+  const published = session.results.map((result) => ({
+    round: result.round,
+    counted: publishedResults(result),
+  }));
+  const counts = published.flatMap(({ round, counted }) =>
     numbers.map((number) => ({
       key: `${number}-${round}`,
       title:
@@ -89,7 +104,7 @@ const Counts = ({ frame, session, paper }: Pick<Props, "frame" | "session" | "pa
           : `${columns[number]}, ${columns.round.toLocaleLowerCase()} ${round}`,
       of: (id: string) => {
         const result = counted.find(({ nominationId }) => nominationId === id);
-        if (!result) return "–";
+        if (!result || result.withheld) return "–";
         return number === "agree" ? `${result.agree}/${result.basis}` : String(result[number]);
       },
     })),

@@ -20,6 +20,7 @@ import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
 import type { World } from "../../world.ts";
 import { lastTie } from "../results.rules.ts";
+import { poolsOf } from "../rounds.rules.ts";
 import { goneFrom } from "../session-nominations.ts";
 import { readChairChoice, type ChairPaper } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
@@ -65,7 +66,18 @@ const chairPaper = async (
   const offered = (tie?.tied ?? [])
     .map(({ nominationId }) => nominationId)
     .filter((id) => !gone.has(id) && !frozen.has(id));
-  return { offered, places: Math.min(tie?.places ?? 0, offered.length) };
+  const pools = poolsOf(session, session.round + 1).map((pool) => {
+    const nominationIds = offered.filter((id) => pool.nominationIds.includes(id));
+    return {
+      nominationIds,
+      places: Math.min(pool.places, nominationIds.length),
+    };
+  });
+  return {
+    offered,
+    places: pools.reduce((sum, { places }) => sum + places, 0),
+    pools,
+  };
 };
 
 /** Recorded now, decided before, or no longer the chair's to decide. */

@@ -37,8 +37,8 @@ describe("the catalogue for programs", () => {
   });
 
   it.each([
-    { day: "2022-10-10", award: "FLAG_VCA", passing: { percent: 80 }, decree: "NĐ 91/2017/NĐ-CP" },
-    { day: "2023-12-31", award: "FLAG_VCA", passing: { percent: 80 }, decree: "NĐ 91/2017/NĐ-CP" },
+    { day: "2022-10-10", award: "FLAG_VCA", passing: "majority", decree: "NĐ 91/2017/NĐ-CP" },
+    { day: "2023-12-31", award: "FLAG_VCA", passing: "majority", decree: "NĐ 91/2017/NĐ-CP" },
     {
       day: "2024-01-01",
       award: "FIGHTER_SECTOR",

@@ -4,7 +4,7 @@ import { sessionWords } from "../../../functions/votes/follow/sessions.words.ts"
 import { openingWords } from "../../../functions/votes/open/opening.words.ts";
 import { whyNotListed } from "../../../functions/votes/open/why-not-listed.rules.ts";
 import { resultSentence } from "../../../functions/votes/results.rules.ts";
-import { ruleFor } from "../../../functions/votes/thresholds.rules.ts";
+import { sessionRule } from "../../../functions/votes/applicable-rule.rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Answer, Session } from "../../../schemas/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
@@ -93,7 +93,7 @@ describe("the endings that are no simple yes or no", () => {
   it("an electorate of one: its session is not opened, because its one vote would be known", () => {
     const electorate = [aVoter(1)];
     const list = { candidate: aCandidate(1), gaps: [], campaign: { from: day }, frozen: undefined };
-    const why = whyNotListed({ ...list, electorate, day, rule: ruleFor("FLAG_VCA", day, []) });
+    const why = whyNotListed({ ...list, electorate, day, rule: sessionRule({}, "FLAG_VCA", day) });
     expect(why).toEqual({ kind: "not-secret", mayVote: 1 });
     const said = (["vi", "en"] as const).map((language) =>
       openingWords[language].why["not-secret"](1, sessionRules.leastSecret),

@@ -26,7 +26,7 @@ describe("the session workflow, with the steps that it runs", () => {
     const { state, results } = await world.session(1);
     expect(state).toBe("announced");
     expect(results[0]?.candidates).toMatchObject([
-      { agree: 3, absent: 1, basis: 4, needed: 4, why: "below-threshold" },
+      { agree: 3, absent: 1, basis: 4, needed: 3, why: "passed" },
     ]);
   });
 

@@ -75,8 +75,8 @@ const agreed: Will = () => "agree";
 
 /**
  * Five voters and three places. Each is recused from the nominee of the own province, and three of
- * them from one more, where they also hold an office: without that, 80 per cent of four and three
- * agreements for each voter leave no room for more than three who pass. One nominee has four votes;
+ * them from one more, where they also hold an office.
+ * One nominee has four votes;
  * three have three, and two places are left. In the second round one of those misses one.
  */
 export const playCluster = async (season: Season): Promise<Voted> => {

@@ -27,9 +27,14 @@ const wanted = {
   ...{ number: "45/QĐ-LMHTXVN", issuer: "Liên minh Hợp tác xã Việt Nam", from: "2022-10-20" },
   ...{ note: "https://vca.example/45", passing: "percent", percent: "60", quorum: "" },
   ...{ rounds: "same", awards: "FLAG_VCA", bodies: "cluster" },
+  absent: "same",
+  basis: "same",
+  ties: "same",
+  alliancePlaces: "",
+  cooperativePlaces: "",
 };
 const post = async (
-  fields: Partial<typeof wanted> & { step?: string; shown?: string } = {},
+  fields: Partial<typeof wanted> & { clusters?: string; step?: string; shown?: string } = {},
   who = "admin",
 ) => {
   const form = new URLSearchParams({ ...wanted, ...fields });
@@ -46,7 +51,7 @@ const withdraw = async (regulation: string, reason = "Hoãn đến năm sau") =>
   return { ...reply, text: String(reply.body) };
 };
 
-/** Three of the four who may vote agree to the only nominee: enough for 60 per cent, not for 80. */
+/** Three of the four who may vote agree to the only nominee: enough for two thirds, not for 80 per cent. */
 const vote = async (session: number, nominee: number) => {
   await world.steps.invite({ sessionId: anId("s", session), round: 1, taskToken: "one" });
   for (const voter of ["an-gia-lai", "an-dak-lak", "an-dak-nong"])
@@ -76,11 +81,11 @@ describe("a regulation that is entered by hand", () => {
     expect(await world.open(1, { date: "2022-10-21" })).toMatchObject({ outcome: "opened" });
     await vote(1, 1);
 
-    expect((await post({ step: "propose" })).status).toBe(303);
-    expect((await post({ step: "propose" })).status).toBe(303);
+    expect((await post({ step: "propose", percent: "80" })).status).toBe(303);
+    expect((await post({ step: "propose", percent: "80" })).status).toBe(303);
     expect(seats.asked()).toEqual(["desk"]);
     expect(await world.registry.regulations()).toEqual([]);
-    expect(String((await seats.look("desk")).body)).toContain("1 kết quả sẽ khác");
+    expect(String((await seats.look("desk")).body)).toContain("Không có kết quả nào khác, trong 1");
     await seats.answer("desk", "agreed");
     await seats.answer("desk", "refused");
     expect(await world.registry.regulations()).toMatchObject([{ number: wanted.number }]);
@@ -92,9 +97,9 @@ describe("a regulation that is entered by hand", () => {
     await world.nominate(2, "kon-tum");
     expect(await world.open(2, { date: "2022-10-25" })).toMatchObject({ outcome: "opened" });
     await vote(2, 2);
-    expect(await count(1)).toEqual([[3, 4, "not-chosen"]]);
+    expect(await count(1)).toEqual([[3, 3, "chosen"]]);
     world.setNow("2022-10-25T11:00:00.000Z");
-    expect(await count(2)).toEqual([[3, 3, "chosen"]]);
+    expect(await count(2)).toEqual([[3, 4, "not-chosen"]]);
   });
 
   it("is cited by its number in the minutes, and stands in the log with both people", async () => {
@@ -187,7 +192,7 @@ it("past sessions are read in parts, each of which says where the next begins", 
 });
 
 it("mistakes are told at their fields, and what was typed stays", async () => {
-  const said = async (fields: Partial<typeof wanted>) => {
+  const said = async (fields: Parameters<typeof post>[0]) => {
     const { status, text } = await post({ number: "60/QĐ-LMHTXVN", from: "2022-12-05", ...fields });
     expect(status).toBe(422);
     expect(text).toContain('value="https://vca.example/45"');
@@ -199,7 +204,56 @@ it("mistakes are told at their fields, and what was typed stays", async () => {
   expect(await said({ number: "45/qđ-lmhtxvn" })).toContain("Văn bản mang số này đã có");
   expect(await said({ number: "429/QĐ-LMHTXVN" })).toContain("Văn bản mang số này đã có");
   expect(await said({ quorum: "4/3" })).toContain("Ghi phân số không quá 1");
+  expect(await said({ percent: "4/3" })).toContain("hoặc phân số không quá 1");
+  expect(await said({ alliancePlaces: "1" })).toContain("Ghi số cờ cho hợp tác xã");
+  const tooMany = await said({ alliancePlaces: "2", cooperativePlaces: "4" });
+  expect(tooMany).toContain("không quá số thành viên của cụm");
+  expect(tooMany).toMatch(/name="cooperativePlaces"[^>]*value="4"/u);
+  expect(await said({ clusters: "khong-co" })).toContain("Chỉ chọn cụm trong danh sách");
   expect(await said({ passing: "same" })).toContain("Chưa có gì thay đổi");
   expect(await said({ awards: "", bodies: "" })).toContain("Chọn ít nhất một nơi bỏ phiếu");
   await expect(post({}, "lan")).rejects.toMatchObject({ name: "Forbidden" });
+});
+
+it("gives a cluster its own rule, which its next session stores", async () => {
+  const own = {
+    number: "70/QĐ-LMHTXVN",
+    from: "2022-12-10",
+    clusters: "tay-nguyen",
+    percent: "3/4",
+    absent: "left-out",
+    basis: "all-members",
+    ties: "votes-only",
+    rounds: "1",
+    alliancePlaces: "1",
+    cooperativePlaces: "1",
+  };
+  const { text } = await post(own);
+  expect(text).toContain("Đạt khi từ 3/4 trở lên đồng ý.");
+  expect(text).toContain("Thành viên vắng mặt: không tính vào tổng số.");
+  expect(text).toContain("1 cho Liên minh HTX tỉnh, 1 cho hợp tác xã");
+  expect((await post({ ...own, step: "propose" })).status).toBe(303);
+  await seats.answer("desk", "agreed");
+  const later = { opensDate: "2022-12-10", opensTime: "08:00", date: "2022-12-14" };
+  // The one place for a cooperative went to the first session's nominee.
+  expect(await world.open(4, later)).toMatchObject({ errors: [{ problem: "no-places-of-kind" }] });
+  await world.nominate(4, "gia-lai", {
+    nominee: { kind: "collective", name: "Liên minh HTX Gia Lai", organisationId: "lm-gia-lai" },
+  });
+  const allianceOnly = { ...later, nominations: [anId("n", 4)], keptReason: "Hết cờ" };
+  expect(await world.open(4, allianceOnly)).toMatchObject({ outcome: "opened" });
+  expect(await world.session(4)).toMatchObject({
+    rules: {
+      FLAG_VCA: {
+        passing: { parts: 3, of: 4 },
+        absent: "left-out",
+        basis: "all-members",
+        ties: "votes-only",
+        rounds: 1,
+        source: own.number,
+      },
+    },
+    placesByKind: { alliance: 1, cooperative: 0 },
+    candidates: [{ placeKind: "alliance" }],
+  });
 });

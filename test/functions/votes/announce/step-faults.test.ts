@@ -38,12 +38,14 @@ const invited = async () => {
   return number;
 };
 
-/** Four of five have voted: Gia Lai's nominee has all who may, Kon Tum's lacks one. */
+/** Four of five have voted: Gia Lai's nominee has all who may, Kon Tum's is one vote short. */
 const voted = async () => {
   const number = await invited();
   const [konTum, giaLai] = [2 * number, 2 * number + 1];
-  for (const voter of ["an-dak-lak", "an-dak-nong", "an-lam-dong"])
+  for (const voter of ["an-dak-lak", "an-dak-nong"])
     expect((await world.cast(voter, agreeTo(konTum, giaLai))).status).toBe(303);
+  const against = { ...agreeTo(giaLai), [`choice-${anId("n", konTum)}`]: "disagree" };
+  expect((await world.cast("an-lam-dong", against)).status).toBe(303);
   expect((await world.cast("an-kon-tum", agreeTo(giaLai))).status).toBe(303);
   world.setNow("2022-10-16T10:00:00.000Z");
   return number;
@@ -89,7 +91,7 @@ describe("a step of a session, whatever call fails once, before or after its wor
         expect(session.results[0]).toMatchObject({
           present: 4,
           candidates: [
-            { outcome: "not-chosen", agree: 3 },
+            { outcome: "not-chosen", agree: 2 },
             { outcome: "chosen", agree: 4 },
           ],
         });

@@ -146,7 +146,7 @@ describe("a vote of a cluster over flags", () => {
           token: `token of ${id(3)}`,
           result: {
             outcome: "not-chosen",
-            reason: "Không đạt: 2/4 phiếu đồng ý, cần ít nhất 4.",
+            reason: "Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.",
           },
         },
       ]),

@@ -162,10 +162,10 @@ describe("the form that opens a session", () => {
       "4 thành viên nhận thư mời",
       "ít nhất 3 trên 4 người được mời bỏ phiếu",
       "Không được mời, vì cùng đơn vị hoặc cùng tỉnh với mọi đối tượng: An kon-tum.",
-      "4/4",
+      "3/4",
       "Để lại phiên sau theo lựa chọn của ông/bà: HTX gia-lai.",
-      "Đạt khi từ 80% trở lên đồng ý",
-      "NĐ 91/2017/NĐ-CP. Chưa đối chiếu",
+      "Đạt khi từ 2/3 trở lên đồng ý",
+      "Mức mặc định của hệ thống, chưa có quy định xác nhận.",
       "Cụm còn được đề nghị 2 Cờ",
       "ngay khi gửi thư mời",
     ]) {
@@ -243,23 +243,25 @@ describe("the pages of a session", () => {
 
   it("show the whole arithmetic, every entry and the minutes once it is announced", async () => {
     await world.cast("an-gia-lai", agreeTo(1));
-    for (const voter of ["an-dak-lak", "an-dak-nong"]) await world.cast(voter, agreeTo(1, 2));
-    await world.cast("an-lam-dong", { ...agreeTo(1), [`choice-${id(2)}`]: "disagree" });
+    await world.cast("an-dak-lak", agreeTo(1, 2));
+    for (const voter of ["an-dak-nong", "an-lam-dong"]) {
+      await world.cast(voter, { ...agreeTo(1), [`choice-${id(2)}`]: "disagree" });
+    }
     await world.steps.tally({ sessionId: anId("s", 1), round: 1 });
     expect((await toldTo("desk")).result).toBeUndefined();
     await world.steps.announce({ sessionId: anId("s", 1) });
     const page = String((await showTo("desk", `/sessions/${anId("s", 1)}`)).body);
-    expect(page).toContain("Đạt: 4/4 phiếu đồng ý, cần ít nhất 4.");
+    expect(page).toContain("Đạt: 4/4 phiếu đồng ý, cần ít nhất 3.");
     const ranks = [...page.matchAll(/data-label="Xếp thứ"[^>]*>([^<]*)</g)].map(([, rank]) => rank);
     expect(ranks).toEqual(["1", "–"]);
-    expect(page).toContain("Không đạt: 3/4 phiếu đồng ý, cần ít nhất 4.");
+    expect(page).toContain("Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.");
     expect(page).toContain("Mọi phiếu đều giống nhau đối với: HTX kon-tum");
     const { results } = await world.session(1);
     const { result } = await toldTo("desk");
     expect(result?.rounds).toMatchObject([{ present: 5, mayVote: 5, digest: results[0]!.digest }]);
     expect(result?.nominees).toMatchObject([
-      { agree: 4, needed: 4, basis: 4, rank: 1, outcome: "chosen" },
-      { agree: 3, disagree: 1, outcome: "not-chosen" },
+      { agree: 4, needed: 3, basis: 4, rank: 1, outcome: "chosen" },
+      { agree: 2, disagree: 2, outcome: "not-chosen" },
     ]);
     expect(page).toContain(result?.nominees[0]?.sentence);
     const sums = JSON.stringify(result);

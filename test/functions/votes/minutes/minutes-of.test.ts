@@ -25,12 +25,12 @@ describe("the minutes of a cluster", () => {
     expect(paper.date).toBe("2022-10-14");
   });
 
-  it("work the rule and the quorum out, with the source", () => {
+  it("work the needed votes and the quorum out, and print no unconfirmed share", () => {
     const said = [...paper.threshold, ...paper.rounds.flatMap(({ turnout }) => turnout)]
       .join(" ")
       .replaceAll("\u00a0", " ");
-    expect(said).toContain("từ 80% tổng số thành viên trở lên, theo Nghị định số 91/2017/NĐ-CP");
-    expect(said).toContain("xét trên 4 thành viên: cần 4 phiếu đồng ý (4 × 100 ≥ 80 × 4)");
+    expect(said).not.toMatch(/80%|Nghị định|đối chiếu/u);
+    expect(said).toContain("xét trên 4 thành viên: cần 4 phiếu đồng ý.");
     expect(said).toContain("cần ít nhất 4 (4 × 3 ≥ 5 × 2): đủ điều kiện");
   });
 
@@ -152,8 +152,8 @@ describe("the minutes of a council", () => {
       ["Bằng khen của Ban Chấp hành Liên minh Hợp tác xã Việt Nam", 3],
       ["Chiến sỹ thi đua ngành", 3],
     ]);
-    expect(paper.threshold[0]).toContain("mức hệ thống đặt sẵn");
-    expect(paper.threshold[1]).toContain("từ 90%");
+    expect(paper.threshold[0]).toMatch(/Việt Nam: xét trên 14 thành viên: cần 8 phiếu đồng ý;/u);
+    expect(paper.threshold[1]).toContain("từ 90% tổng số thành viên trở lên, theo khoản");
   });
 
   it("give the reasons of those that go back, without names, each once", () => {

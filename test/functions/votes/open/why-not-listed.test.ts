@@ -3,12 +3,12 @@ import {
   whyNotListed,
   type ListFacts,
 } from "../../../../functions/votes/open/why-not-listed.rules.ts";
-import { ruleFor } from "../../../../functions/votes/thresholds.rules.ts";
+import { sessionRule } from "../../../../functions/votes/applicable-rule.rules.ts";
 import { aCandidate, aVoter } from "../../../support/a-session.ts";
 
 const members = (all: number, recused: number) =>
   Array.from({ length: all }, (_, at) => aVoter(at, at < recused ? [1] : []));
-const rule = ruleFor("FLAG_VCA", "2022-10-16", []);
+const rule = sessionRule({}, "FLAG_VCA", "2022-10-16");
 const strict = { ...rule, basis: "all-members" } as const;
 const facts: ListFacts = {
   candidate: aCandidate(1),
@@ -61,7 +61,7 @@ describe("a nomination that waits", () => {
       "a majority of all members is out of reach",
       {
         electorate: members(15, 8),
-        rule: { ...ruleFor("MERIT_BCH", "2022-10-16", []), basis: "all-members" },
+        rule: { ...sessionRule({}, "MERIT_BCH", "2022-10-16"), basis: "all-members" },
       },
       { kind: "out-of-reach", mayVote: 7, needed: 8 },
     ],

@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import { ruleFor } from "../../../../functions/votes/applicable-rule.rules.ts";
+import { placesLeft } from "../../../../functions/votes/open/places.rules.ts";
+import { finalResults, lastTie } from "../../../../functions/votes/results.rules.ts";
+import { placesOf, poolsOf } from "../../../../functions/votes/rounds.rules.ts";
+import { readChairChoice } from "../../../../functions/votes/tie/chair.rules.ts";
+import type { Session } from "../../../../schemas/session.ts";
+import type { VoteRule } from "../../../../schemas/vote-rule.ts";
+import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
+import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
+
+const rule = ruleFor({ body: "cluster" }, "FLAG_VCA", "2022-10-10", []);
+const count = (changes: Partial<VoteRule>, more: Partial<Session>, votes: readonly Vote[]) =>
+  aSessionWithResults(aSession({}, { rules: { FLAG_VCA: { ...rule, ...changes } }, ...more }), [
+    { votes },
+  ]);
+const yes = "agree";
+const no = "disagree";
+
+describe("six members, one recused and one absent, of whom three agree", () => {
+  it.each([
+    ["counted", "without-recused", 5, "not-chosen"],
+    ["counted", "all-members", 6, "not-chosen"],
+    ["left-out", "without-recused", 4, "chosen"],
+    ["left-out", "all-members", 5, "not-chosen"],
+  ] as const)("with absent members %s and basis %s", (absent, basis, total, outcome) => {
+    const electorate = [aVoter(1, [1]), ...[2, 3, 4, 5, 6].map((number) => aVoter(number))];
+    const votes = [undefined, [yes], [yes], [yes], [no]];
+    const session = count({ absent, basis }, { electorate, candidates: [aCandidate(1)] }, votes);
+    expect(finalResults(session)).toMatchObject([{ basis: total, outcome }]);
+  });
+});
+
+it.each([
+  ["by-score", ["chosen", "not-chosen"]],
+  ["votes-only", ["second-round", "second-round"]],
+] as const)("equal votes are ranked %s", (ties, outcomes) => {
+  const candidates = [aCandidate(1, { appraisedScore: 95 }), aCandidate(2, { appraisedScore: 90 })];
+  const session = count({ ties }, { candidates, flagPlaces: 1 }, Array<Vote>(5).fill([yes, yes]));
+  expect(finalResults(session).map(({ outcome }) => outcome)).toEqual(outcomes);
+});
+
+describe("one place for an alliance and two for cooperatives", () => {
+  const placesByKind = { alliance: 1, cooperative: 2 };
+  const divided = {
+    flagPlaces: 3,
+    placesByKind,
+    candidates: [1, 2, 3, 4, 5].map((number) =>
+      aCandidate(number, { placeKind: number <= 2 ? "alliance" : "cooperative" }),
+    ),
+  };
+  const withLastBallot = (last: Vote, changes: Partial<VoteRule> = {}) =>
+    count(changes, divided, [...Array<Vote>(4).fill([yes, yes, yes, yes, yes]), last]);
+
+  it("ranks each kind by itself", () => {
+    const results = finalResults(withLastBallot([yes, no, yes, yes, no]));
+    expect(results.map(({ rank, why }) => [rank, why])).toEqual([
+      [1, "passed"],
+      [2, "beyond-quota"],
+      [1, "passed"],
+      [1, "passed"],
+      [3, "beyond-quota"],
+    ]);
+  });
+
+  it("does not offer one kind's free place in the other kind's second round", () => {
+    const session = count({}, divided, Array<Vote>(5).fill([no, no, yes, yes, yes]));
+    expect(placesOf(session, 2)).toBe(2);
+  });
+
+  it("makes the chair settle each kind's tie within its own places", () => {
+    const session = withLastBallot([yes, yes, yes, yes, yes], { rounds: 1 });
+    expect(lastTie(session)?.places).toBe(3);
+    const offered = divided.candidates.map(({ nominationId }) => nominationId);
+    const choose = (...numbers: number[]) =>
+      readChairChoice(
+        { offered, places: 3, pools: poolsOf(session, 2) },
+        { chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" },
+      );
+    expect(choose(1, 2, 3)).toEqual({ outcome: "incomplete", errors: ["kinds"] });
+    expect(choose(2, 3, 5).outcome).toBe("complete");
+  });
+
+  it("takes off what earlier sessions gave, and never exceeds the season's number", () => {
+    const quota = { seasonPlaces: 3, byKind: placesByKind, allianceIds: ["htx-1", "htx-2"] };
+    const earlier = count({}, divided, Array<Vote>(5).fill([yes, no, yes, no, no]));
+    expect(placesLeft({ ...quota, earlier: [earlier] })).toEqual({
+      flagPlaces: 1,
+      placesByKind: { alliance: 0, cooperative: 1 },
+    });
+    expect(placesLeft({ ...quota, seasonPlaces: 2, earlier: [] })).toEqual({ flagPlaces: 2 });
+  });
+});
