@@ -3,6 +3,7 @@ import { Decision, DecisionHead } from "../../schemas/decision.ts";
 import { Id } from "../../schemas/primitives.ts";
 import { Organisation } from "../../schemas/registry.ts";
 import { StaleWrite } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import { endedDecisionDigest } from "../decisions/standing.rules.ts";
 import type { Clock, Decisions } from "../world.ts";
 import { moved, sealedRecord } from "./dynamo-moved-heads.ts";
@@ -94,17 +95,18 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): Decisions => {
       return issued && find(issued.decisionId);
     },
     number: async (decision, date) => {
-      const tries = 20; // Others may number at the same moment; each loser reads the series anew.
-      for (let attempt = 1; ; attempt += 1) {
-        const fresh = (await find(decision.id)) ?? decision;
-        if (fresh.number !== undefined) return fresh;
-        if (fresh.version !== decision.version) throw new StaleWrite("decision");
-        try {
-          return await numberOnce(fresh, date);
-        } catch (error) {
-          if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-        }
-      }
+      // Others may take a number at the same moment. A change to the decision itself is final.
+      let hasChanged = false;
+      return retryOnConflict(
+        async () => {
+          const fresh = (await find(decision.id)) ?? decision;
+          if (fresh.number !== undefined) return fresh;
+          hasChanged = fresh.version !== decision.version;
+          if (hasChanged) throw new StaleWrite(`Decision ${decision.id} changed before numbering`);
+          return numberOnce(fresh, date);
+        },
+        { maxAttempts: 20, shouldRetry: () => !hasChanged },
+      );
     },
     numbered: async (year, last) => {
       const numbers = Array.from({ length: last }, (_, at) => at + 1);

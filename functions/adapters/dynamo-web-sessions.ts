@@ -2,6 +2,7 @@ import * as z from "zod";
 import { Tries, WayIn, WebSession } from "../../schemas/web-session.ts";
 import { after } from "../frame/pure/dates.ts";
 import { StaleWrite } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { Clock, Random, WebSessions } from "../world.ts";
 import { digest, keys } from "./keys.ts";
 import type { EllipticCheck, EllipticSigner } from "./kms-elliptic-key.ts";
@@ -10,8 +11,6 @@ import type { WorkTable } from "./work-table.ts";
 const anHour = 3600;
 const sessionSeconds = 12 * anHour;
 const aYear = 365 * 24 * anHour;
-/** How often a count is written again that others write at the same moment. */
-const triesToCount = 5;
 
 const epoch = (instant: string) => Math.ceil(Date.parse(instant) / 1000);
 
@@ -75,19 +74,22 @@ export const dynamoWebSessions = (
     },
     allows: async (what, most) => {
       const key = keys.tries(digest(what));
-      for (let attempt = 1; attempt <= triesToCount; attempt += 1) {
-        const before = await table.get(Tries, key);
-        const { count, expires } = live(before) ?? {
-          count: 0,
-          expires: after(clock.now(), anHour),
-        };
-        if (count >= most) return false;
-        const next = { count: count + 1, expires, version: (before?.version ?? 0) + 1 };
-        const when = before ? { version: before.version } : "absent";
-        const put = { ...key, ttl: epoch(expires), ...next };
-        if (await unlessStale(table.write([{ put, when }]))) return true;
-      }
-      return false;
+      return retryOnConflict(
+        async () => {
+          const before = await table.get(Tries, key);
+          const { count, expires } = live(before) ?? {
+            count: 0,
+            expires: after(clock.now(), anHour),
+          };
+          if (count >= most) return false;
+          const next = { count: count + 1, expires, version: (before?.version ?? 0) + 1 };
+          const when = before ? { version: before.version } : "absent";
+          const put = { ...key, ttl: epoch(expires), ...next };
+          await table.write([{ put, when }]);
+          return true;
+        },
+        { maxAttempts: 5, onExhausted: () => false },
+      );
     },
     remember: (browser, email) => {
       const expires = after(clock.now(), aYear);

@@ -3,6 +3,7 @@ import type { Id } from "../../schemas/primitives.ts";
 import type { Check } from "../../schemas/verification.ts";
 import { StaleWrite } from "../frame/pure/errors.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
@@ -35,21 +36,17 @@ export const readRecords =
     };
   };
 
-const tries = 5;
-
 /** Reads a nomination with all that its proof rests on, as it stood at one moment. */
 const readRecord =
   ({ nominations }: Pick<World, "nominations">) =>
-  async (id: Id): Promise<NominationRecord | undefined> => {
-    for (let attempt = 1; attempt <= tries; attempt += 1) {
+  (id: Id): Promise<NominationRecord | undefined> =>
+    retryOnConflict(async () => {
       const nomination = await nominations.find(id);
       if (!nomination) return undefined;
       const record = await readParts(nominations, nomination);
-      // Somebody wrote in between: what was read is of two moments.
       if ((await nominations.find(id))?.version === nomination.version) return record;
-    }
-    throw new StaleWrite(id);
-  };
+      throw new StaleWrite(`Nomination ${id} changed while it was being read`);
+    });
 
 const readParts = async (
   nominations: World["nominations"],

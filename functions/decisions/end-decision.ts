@@ -1,12 +1,11 @@
 import type { Cancellation, Decision } from "../../schemas/decision.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import { NotFound, StaleWrite } from "../frame/pure/errors.ts";
+import { NotFound } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
 
 /** `signed`: somebody was faster, and what is signed is issued. */
 type Cancelled = "cancelled" | "already" | "signed";
-
-const tries = 8;
 
 /**
  * Ends a decision that nobody has signed: its links die, its workflow ends, its nominees are free for
@@ -22,26 +21,20 @@ export const endDecision =
     return outcome;
   };
 
-const recorded = async (
+const recorded = (
   decisions: World["decisions"],
   id: Id,
   cancelled: Cancellation,
-): Promise<{ readonly outcome: Cancelled; readonly decision: Decision }> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<{ readonly outcome: Cancelled; readonly decision: Decision }> =>
+  retryOnConflict(async () => {
     const decision = await decisions.find(id);
     if (!decision) throw new NotFound("decision");
     if (decision.state === "cancelled") return { outcome: "already", decision };
     if (decision.state !== "waiting") return { outcome: "signed", decision };
     const ended: Decision = { ...decision, state: "cancelled", cancelled };
-    try {
-      await decisions.saveTogether([ended, ...(await released(decisions, decision))]);
-      return { outcome: "cancelled", decision: ended };
-    } catch (error) {
-      // Signed at the same moment, or the workflow parked a newer token: read again.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-    }
-  }
-};
+    await decisions.saveTogether([ended, ...(await released(decisions, decision))]);
+    return { outcome: "cancelled", decision: ended };
+  });
 
 /** The decision that was to be amended, free for another amendment. */
 const released = async (

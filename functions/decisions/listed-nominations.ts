@@ -3,15 +3,13 @@ import type { NewEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import { canonical } from "../frame/pure/audit-chain.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 import type { World } from "../world.ts";
 
 /** What a decision means for a nomination; its facts name the decision. */
 type DecisionNote = Pick<NewEvent, "kind" | "actor" | "facts">;
-
-const tries = 6;
 
 /**
  * Writes into a nomination's story what a decision means for it, once for each kind and decision.
@@ -19,29 +17,22 @@ const tries = 6;
  */
 export const noteDecision =
   ({ nominations, clock }: Pick<World, "clock" | "nominations">) =>
-  async (
+  (
     nominationId: Id,
     note: DecisionNote,
     alter: (nomination: Nomination) => Nomination | undefined,
-  ): Promise<void> => {
-    for (let attempt = 1; ; attempt += 1) {
+  ): Promise<void> =>
+    retryOnConflict(async () => {
       const before = await nominations.find(nominationId);
       const after = before && alter(before);
       if (!after || (await noted(nominations, nominationId, note))) return;
       const at = clock.now();
-      try {
-        await nominations.save({
-          before,
-          after: { ...after, updatedAt: at },
-          events: [{ ...note, at }],
-        });
-        return;
-      } catch (error) {
-        // Its workflow moves on at the same moment, or an earlier try is still at work: read again.
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
-  };
+      await nominations.save({
+        before,
+        after: { ...after, updatedAt: at },
+        events: [{ ...note, at }],
+      });
+    });
 
 const noted = async (
   { events }: World["nominations"],

@@ -2,7 +2,8 @@ import type { Actor, NewEvent } from "../../schemas/event.ts";
 import type { Nomination, StageOutcome } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { NotFound, StaleWrite } from "../frame/pure/errors.ts";
+import { NotFound } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { NominationChange, Resumed, World } from "../world.ts";
 
 /** One answer to one stage, and what it changes besides. */
@@ -23,8 +24,6 @@ type StageAnswer = {
 type Answered =
   | { readonly outcome: "recorded"; readonly nomination: Nomination; readonly stage: StageRecord }
   | { readonly outcome: "already"; readonly nomination: Nomination; readonly stage: StageRecord };
-
-const tries = 8;
 
 /**
  * Records the first answer to a stage and resumes its workflow. Safe to repeat: the first answer
@@ -49,25 +48,19 @@ export const resumeAnswered =
     return executions.resume(taskToken, answer).catch(() => "unheard");
   };
 
-const recorded = async (
+const recorded = (
   { nominations, clock }: Pick<World, "clock" | "nominations">,
   answer: StageAnswer,
-): Promise<Answered> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<Answered> =>
+  retryOnConflict(async () => {
     const [nomination, stage] = await Promise.all([
       nominations.find(answer.nominationId),
       nominations.stage(answer.nominationId, answer.visit),
     ]);
     if (!nomination || !stage) throw new NotFound("stage");
     if (stage.answer) return { outcome: "already", nomination, stage };
-    try {
-      return await record({ nominations, clock }, answer, nomination, stage);
-    } catch (error) {
-      // Two answers at the same moment: the one that lost reads again and finds what stands.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-    }
-  }
-};
+    return record({ nominations, clock }, answer, nomination, stage);
+  });
 
 const record = async (
   { nominations, clock }: Pick<World, "clock" | "nominations">,

@@ -1,7 +1,8 @@
 import type { DossierFile } from "../../schemas/dossier.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import { NotFound, StaleWrite } from "../frame/pure/errors.ts";
+import { NotFound } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
 import { type Changed, mayEdit } from "./editing.rules.ts";
 
@@ -13,29 +14,19 @@ type DraftChange =
   | { readonly outcome: "unchanged"; readonly nomination: Nomination }
   | { readonly outcome: "sealed"; readonly nomination: Nomination };
 
-const tries = 12;
-
 /**
  * Changes a draft or returned dossier. Files come in beside the officer's own typing, so a write
  * that lost reads again and is made anew on what stands.
  */
 export const changeDraft =
   ({ nominations }: Pick<World, "nominations">) =>
-  async (
-    id: Id,
-    make: (nomination: Nomination) => Promise<Change | undefined>,
-  ): Promise<DraftChange> => {
-    for (let attempt = 1; ; attempt += 1) {
+  (id: Id, make: (nomination: Nomination) => Promise<Change | undefined>): Promise<DraftChange> =>
+    retryOnConflict(async () => {
       const nomination = await nominations.find(id);
       if (!nomination) throw new NotFound(id);
       if (!mayEdit(nomination)) return { outcome: "sealed", nomination };
       const change = await make(nomination);
       if (!change) return { outcome: "unchanged", nomination };
-      try {
-        const saved = await nominations.save({ before: nomination, ...change });
-        return { outcome: "changed", nomination: saved };
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
-  };
+      const saved = await nominations.save({ before: nomination, ...change });
+      return { outcome: "changed", nomination: saved };
+    });

@@ -1,7 +1,7 @@
 import type { DossierFile } from "../../schemas/dossier.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { CheckedFile } from "../../schemas/received-file.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import { changeDraft } from "../nominations/change-draft.ts";
 import { mayEdit } from "../nominations/editing.rules.ts";
 import { receiveFile } from "../nominations/papers/files.rules.ts";
@@ -42,26 +42,19 @@ const putIntoDossier =
     return { outcome: put.outcome === "sealed" ? "ignored" : state };
   };
 
-const tries = 12;
-
 const putIntoList =
   ({ peopleLists }: Pick<World, "peopleLists">) =>
-  async (file: DossierFile, replaces?: string): Promise<CheckedFile> => {
-    for (let attempt = 1; ; attempt += 1) {
+  (file: DossierFile, replaces?: string): Promise<CheckedFile> =>
+    retryOnConflict(async () => {
       const list = await peopleLists.find(file.nominationId);
       if (!list || list.state === "submitted") return { outcome: "ignored" };
       const files = await peopleLists.files(list.id);
       const earlier = files.find(({ id }) => id === file.id);
       if (earlier) return { outcome: earlier.state };
       const kept = fitting(file, files, replaces);
-      try {
-        await peopleLists.save(list, intoSlot(files, kept, replaces));
-        return { outcome: kept.state };
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
-  };
+      await peopleLists.save(list, intoSlot(files, kept, replaces));
+      return { outcome: kept.state };
+    });
 
 /** Turns a file for which there is no room into a refusal. */
 const fitting = (

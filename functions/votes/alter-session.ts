@@ -1,9 +1,8 @@
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
 import { StaleWrite } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
-
-const tries = 8;
 
 /**
  * Saves what a change makes of a session, read again when somebody else wrote first; undefined when
@@ -11,23 +10,16 @@ const tries = 8;
  */
 export const alterSession =
   ({ sessions }: Pick<World, "sessions">) =>
-  async (
+  (
     session: Session,
     change: (latest: Session) => Session | undefined,
-  ): Promise<Session | undefined> => {
-    let latest = session;
-    for (let attempt = 1; ; attempt += 1) {
+  ): Promise<Session | undefined> =>
+    retryOnConflict(async (attempt) => {
+      const latest = attempt === 1 ? session : await sessions.find(session.id);
+      if (!latest) throw new StaleWrite(`Session ${session.id} is no longer stored`);
       const changed = change(latest);
-      if (!changed) return undefined;
-      try {
-        return await sessions.save(changed);
-      } catch (error) {
-        const found = error instanceof StaleWrite ? await sessions.find(session.id) : undefined;
-        if (!found || attempt === tries) throw error;
-        latest = found;
-      }
-    }
-  };
+      return changed && sessions.save(changed);
+    });
 
 /**
  * Moves the closing of the round that is open: in the box first, which decides between this and a

@@ -1,7 +1,8 @@
 import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
-import { Unavailable } from "../frame/pure/errors.ts";
+import { StaleWrite, Unavailable } from "../frame/pure/errors.ts";
+import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
 import { recusedFrom, withSuccessors } from "./seats.rules.ts";
 
@@ -48,9 +49,6 @@ export type Seats = {
   readonly seen: number;
 };
 
-/** More changes than can come together: each time one of them is first. */
-const tries = 32;
-
 /**
  * Changes who answers for a seat in the open round, unless its box is `closed`. What each of two
  * changes may do alone, both together may not; so one that answers `changed`, because another was
@@ -58,22 +56,29 @@ const tries = 32;
  */
 export const changeSeats =
   (world: Pick<World, "ballotBoxes" | "clock" | "seating" | "sessions">) =>
-  async <Outcome>(
+  <Outcome>(
     { id, round }: Session,
     change: (seats: Seats) => Promise<Outcome | "changed">,
-  ): Promise<Outcome | "closed"> => {
-    for (let attempt = 1; attempt <= tries; attempt += 1) {
-      const box = await world.ballotBoxes.find(id, round);
-      const listed = await world.sessions.find(id);
-      if (!listed || box?.state !== "open" || box.closesAt <= world.clock.now()) return "closed";
-      const successions = await successionsIn(world, listed, round);
-      const session = withSuccessors(listed, successions);
-      const mandates = await deputiesIn(world)(session, round);
-      const outcome = await change({ session, successions, mandates, seen: box.seating ?? 0 });
-      if (outcome !== "changed") return outcome;
-    }
-    throw new Unavailable("the seating of a round changes all the time");
-  };
+  ): Promise<Outcome | "closed"> =>
+    retryOnConflict(
+      async (): Promise<Outcome | "closed"> => {
+        const box = await world.ballotBoxes.find(id, round);
+        const listed = await world.sessions.find(id);
+        if (!listed || box?.state !== "open" || box.closesAt <= world.clock.now()) return "closed";
+        const successions = await successionsIn(world, listed, round);
+        const session = withSuccessors(listed, successions);
+        const mandates = await deputiesIn(world)(session, round);
+        const outcome = await change({ session, successions, mandates, seen: box.seating ?? 0 });
+        if (outcome !== "changed") return outcome;
+        throw new StaleWrite(`The seats of session ${id} changed`);
+      },
+      {
+        maxAttempts: 32,
+        onExhausted: (cause) => {
+          throw new Unavailable(`The seats of session ${id} keep changing`, { cause });
+        },
+      },
+    );
 
 /** The nominees on whom a person with these seats may not vote. */
 export const recusalsOf =

@@ -1,6 +1,6 @@
 import { Organisation, PastAward } from "../../../schemas/registry.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { awardSumsOf } from "../../reports/fairness/sums.rules.ts";
 import type { Registry } from "../../world.ts";
 import { keys } from "../keys.ts";
@@ -10,8 +10,6 @@ import { keyOfAward, pastAwardWrite } from "./registry-writes.ts";
 
 /** Written together, with as many sums at most. */
 const awardsAtOnce = 50;
-
-const tries = 8;
 
 /** What organisations and their people were awarded. */
 export const dynamoPastAwards = (
@@ -39,15 +37,8 @@ export const dynamoPastAwards = (
       table.all(PastAward, { partition: keys.organisation(organisationId).PK, prefix: "AWARD#" }),
     rememberAwards: async (awards) => {
       const each = [...new Map(awards.map((award) => [nameOf(award), award])).values()];
-      for (let at = 0, tried = 1; at < each.length;) {
-        try {
-          await remember(each.slice(at, at + awardsAtOnce));
-          [at, tried] = [at + awardsAtOnce, 1];
-        } catch (error) {
-          // Somebody else has just written one of them: it counts already.
-          if (!(error instanceof StaleWrite) || tried === tries) throw error;
-          tried += 1;
-        }
+      for (let start = 0; start < each.length; start += awardsAtOnce) {
+        await retryOnConflict(() => remember(each.slice(start, start + awardsAtOnce)));
       }
     },
   };

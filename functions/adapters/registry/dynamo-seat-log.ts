@@ -5,7 +5,7 @@ import { Person, PersonRole } from "../../../schemas/registry.ts";
 import { type NewSeatEvent, SeatEvent, SeatLogEnd } from "../../../schemas/seat-change.ts";
 import { lookAnew } from "../../frame/once.ts";
 import { canonical, chained, chainStart } from "../../frame/pure/audit-chain.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { decides, type HeldSeat, seatsInLog, writeSeats } from "../../registry/seat-log.rules.ts";
 import type { Precondition } from "../../world.ts";
 import { moved } from "../dynamo-moved-heads.ts";
@@ -14,8 +14,6 @@ import { listOfRole, Seats } from "./registry-writes.ts";
 import { writeSheetOn } from "./sheet-parts.ts";
 import type { Write } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-
-const tries = 20;
 
 /** The events of the log of seats, oldest first. */
 export const seatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
@@ -39,23 +37,29 @@ export const writeLogged = async (
   }>,
   precondition?: Precondition,
 ): Promise<void> => {
-  for (let attempt = 1; ; attempt += 1) {
-    const end = await seatLogEnd(table);
-    if (end.sheet !== undefined) await writeSheetOn(table, end.sheet);
-    if (precondition) {
-      // Cached rows may be older than the end of the log, on which the write is conditional.
-      lookAnew();
-      await precondition();
-    }
-    const { event, writes, sheet } = await change();
-    const first = end.version === 0 ? [await beginning(table, event.at)] : [];
-    const events = chained(
-      { eventCount: end.version, chainHead: end.chainHead },
-      [...first, event],
-      digest,
-    );
-    const last = events.at(-1);
-    try {
+  // Set just before the write. If the log has not moved since, the conflict lies in the change itself.
+  let logVersion: number | undefined;
+  const hasLogMoved = async (): Promise<boolean> =>
+    logVersion !== undefined && (await seatLogEnd(table)).version !== logVersion;
+  await retryOnConflict(
+    async () => {
+      logVersion = undefined;
+      const end = await seatLogEnd(table);
+      if (end.sheet !== undefined) await writeSheetOn(table, end.sheet);
+      if (precondition) {
+        // Cached rows may be older than the end of the log, on which the write is conditional.
+        lookAnew();
+        await precondition();
+      }
+      const { event, writes, sheet } = await change();
+      const first = end.version === 0 ? [await beginning(table, event.at)] : [];
+      const events = chained(
+        { eventCount: end.version, chainHead: end.chainHead },
+        [...first, event],
+        digest,
+      );
+      const last = events.at(-1);
+      logVersion = end.version;
       await table.write([
         {
           put: { ...keys.seatLogEnd(), version: last?.number, chainHead: last?.hash, sheet },
@@ -70,13 +74,9 @@ export const writeLogged = async (
           : []),
         ...writes,
       ]);
-      return;
-    } catch (error) {
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      // Nobody wrote to the log meanwhile: it was the thing itself that stood otherwise.
-      if ((await seatLogEnd(table)).version === end.version) throw error;
-    }
-  }
+    },
+    { maxAttempts: 20, shouldRetry: hasLogMoved },
+  );
 };
 
 /** What the log of a system begins with that had seats before it had a log. */

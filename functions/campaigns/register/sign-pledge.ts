@@ -5,9 +5,10 @@ import type { Visit } from "../../frame/page.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { type Consent, readConsent } from "../../frame/pure/consent.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { clusterSeat } from "../../alliances/cluster.rules.ts";
 import { homeOf } from "../../alliances/home.ts";
 import { registration } from "../pledge.rules.ts";
@@ -29,8 +30,6 @@ type Signing = {
   readonly unit: Organisation;
   readonly person: Person;
 };
-
-const tries = 5;
 
 /**
  * What a unit registers for a campaign, and its pledge. Until the last day it can be signed anew, and then the
@@ -73,9 +72,9 @@ export const signPledge =
     if (read.outcome === "incomplete") return ask(typed, consent, read.errors);
     if (consent === "missing") return ask(typed, consent);
     const by = { personId: person.id, name: person.name, position: read.position };
-    for (let attempt = 1; ; attempt += 1) {
+    await retryOnConflict(async (attempt) => {
       const before = attempt === 1 ? pledge : await find();
-      if (before && isSame(before, { ...read.registered, signed: by })) break;
+      if (before && isSame(before, { ...read.registered, signed: by })) return;
       const next: Pledge = {
         ...{
           campaignId: year.campaignId,
@@ -89,13 +88,8 @@ export const signPledge =
         ...read.registered,
         signed: { ...by, at: clock.now() },
       };
-      try {
-        await registry.keepPledge(next, before);
-        break;
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
+      await registry.keepPledge(next, before);
+    });
     return seeOther(pathOf(frame));
   };
 

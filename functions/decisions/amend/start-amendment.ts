@@ -2,8 +2,9 @@ import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Decision, LineChange } from "../../../schemas/decision.ts";
 import type { AmendingAct } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
 import { dueAfter, secondsFor } from "../../frame/pure/working-days.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { currentLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
@@ -27,7 +28,6 @@ export type WantedAmendment = {
 type StartedAmendment = "drafted" | Unamendable | "nothing-left";
 
 const { workingDays } = stageOf("decision");
-const tries = 5;
 
 /**
  * Records a decision that amends another and sends it on its way to the signature. The amended one
@@ -43,24 +43,18 @@ export const startAmendment =
     return outcome;
   };
 
-const recorded = async (
+const recorded = (
   world: Pick<World, "clock" | "decisions" | "registry">,
   wanted: WantedAmendment,
-): Promise<StartedAmendment> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<StartedAmendment> =>
+  retryOnConflict(async () => {
     if (await world.decisions.find(wanted.id)) return "drafted"; // By an earlier try.
     const drawn = await drawnUp(world, wanted);
     if (drawn.outcome !== "drafted") return drawn.outcome;
-    try {
-      const original: Decision = { ...drawn.original, pending: wanted.id };
-      await world.decisions.saveTogether([original, drawn.decision]);
-      return "drafted";
-    } catch (error) {
-      // Somebody amends it at the same moment: what stands now decides.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-    }
-  }
-};
+    const original: Decision = { ...drawn.original, pending: wanted.id };
+    await world.decisions.saveTogether([original, drawn.decision]);
+    return "drafted";
+  });
 
 /** The amending decision as it would be recorded now, with the one it amends; nothing is written. */
 export const drawnUp = async (

@@ -17,6 +17,7 @@ import { given } from "../../frame/given.ts";
 import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { step } from "../../frame/step.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { finalResults } from "../../votes/results.rules.ts";
 import type { World } from "../../world.ts";
@@ -63,16 +64,14 @@ export const draftDecisions =
     return { decisionIds };
   };
 
-const tries = 8;
-
 /** Puts a nomination on a list unless it stands on one, or has ended; answers on which it stands. */
-const claim = async (
+const claim = (
   { nominations, clock }: Pick<World, "clock" | "nominations">,
   listed: Nomination,
   { id, later }: { readonly id: Id; readonly later: Id },
-): Promise<Id | undefined> => {
-  let before: Nomination | undefined = listed;
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<Id | undefined> =>
+  retryOnConflict(async (attempt) => {
+    const before = attempt === 1 ? listed : await nominations.find(listed.id);
     if (!before || before.state === "closed") return undefined;
     if (before.decisionId !== undefined) return before.decisionId;
     const at = clock.now();
@@ -83,15 +82,8 @@ const claim = async (
           after: { ...before, decisionId: id, updatedAt: at },
           events: [{ ...drafted, facts: { decision: id } }],
         };
-    try {
-      return (await nominations.save({ before, ...change })).decisionId;
-    } catch (error) {
-      // Its workflow moves on at the same moment, or an earlier try is still at work: read again.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      before = await nominations.find(listed.id);
-    }
-  }
-};
+    return (await nominations.save({ before, ...change })).decisionId;
+  });
 
 /**
  * Records, as cancelled from the start, the decision that the frozen ones would have had: it keeps the

@@ -18,10 +18,11 @@ import {
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { after, dayOf } from "../../frame/pure/dates.ts";
-import { IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { sealHeadsNow } from "../../frame/seal-heads.ts";
 import { step } from "../../frame/step.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { decisionNumber, yearOf } from "../../nominations/number.rules.ts";
 import type { World } from "../../world.ts";
 import { composeDecision } from "../compose-decision.ts";
@@ -75,31 +76,24 @@ export const issueDecision =
     return { number: decisionNumber(number) };
   };
 
-const tries = 8;
-
 /** Gives a signed decision its number, or holds it: whoever freezes somebody on its list comes before or after. */
-const numberedUnlessFrozen = async (
+const numberedUnlessFrozen = (
   world: Pick<World, "clock" | "decisions" | "digester" | "nominations">,
   id: Id,
-): Promise<Decision | "held"> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<Decision | "held"> =>
+  retryOnConflict(async () => {
     const decision = await world.decisions.find(id);
     if (!decision) throw new NotFound(id);
     const { approval } = decision;
     if (decision.cancelled?.why === "frozen") return "held";
-    try {
-      if (decision.number === undefined && (await frozenIn(world)(decision)).length > 0) {
-        await hold(world, decision);
-        return "held";
-      }
-      if (!approval) throw new IllegalMove("not signed");
-      const digested = await digestedOnce(world, decision, approval);
-      return await world.decisions.number(digested, dayOf(approval.at));
-    } catch (error) {
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
+    if (decision.number === undefined && (await frozenIn(world)(decision)).length > 0) {
+      await hold(world, decision);
+      return "held";
     }
-  }
-};
+    if (!approval) throw new IllegalMove("not signed");
+    const digested = await digestedOnce(world, decision, approval);
+    return world.decisions.number(digested, dayOf(approval.at));
+  });
 
 /** Keeps the file below its number, and one that amends another below that one's, too: no table leads there. */
 const keep = async (

@@ -4,7 +4,8 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { decisionOver } from "../../decisions/listed-nominations.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { actedSince, type FreezeAct, marked } from "./freeze.rules.ts";
 
@@ -26,23 +27,14 @@ type MarkedNow = {
   readonly stage: StageRecord | undefined;
 };
 
-const tries = 8;
-
 /**
  * Freezes a nomination or lets it go on, once for each showing of the form. It stays with its holder
  * in its stage; other changes at the same moment do not stand in the way.
  */
 export const markFreeze =
   (world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">) =>
-  async (mark: WantedMark): Promise<MarkedNow> => {
-    for (let attempt = 1; ; attempt += 1) {
-      try {
-        return await attempted(world, mark);
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
-  };
+  (mark: WantedMark): Promise<MarkedNow> =>
+    retryOnConflict(() => attempted(world, mark));
 
 const attempted = async (
   world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">,

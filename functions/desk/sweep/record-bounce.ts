@@ -1,8 +1,8 @@
 import { RecordBounceInput, RecordBounceOutput } from "../../../schemas/steps.ts";
 import { clock, mailRecords, nominations } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 
 /** Notes on every nomination that a mail was about that it came back; each nomination once. */
@@ -19,14 +19,12 @@ export const recordBounce =
     return { noted };
   };
 
-const tries = 8;
-
-const note = async (
+const note = (
   { nominations, clock }: Pick<World, "clock" | "nominations">,
   id: string,
   facts: Readonly<Record<"mail" | "kind" | "person", string>>,
-): Promise<boolean> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<boolean> =>
+  retryOnConflict(async () => {
     const before = await nominations.find(id);
     if (!before) return false;
     const events = await nominations.events(id);
@@ -35,19 +33,13 @@ const note = async (
     );
     if (known) return false;
     const at = clock.now();
-    try {
-      await nominations.save({
-        before,
-        after: { ...before, updatedAt: at },
-        events: [{ kind: "mail-bounced", at, actor: { kind: "system" }, facts }],
-      });
-      return true;
-    } catch (error) {
-      // Somebody wrote to the nomination at the same moment: read it again.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-    }
-  }
-};
+    await nominations.save({
+      before,
+      after: { ...before, updatedAt: at },
+      events: [{ kind: "mail-bounced", at, actor: { kind: "system" }, facts }],
+    });
+    return true;
+  });
 
 export const handler = step({
   name: "record-bounce",

@@ -3,8 +3,9 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { type Question, questionsIn, type Whom } from "./questions.rules.ts";
 
@@ -34,8 +35,6 @@ type Said = {
   readonly mailed: number;
 };
 
-const tries = 8;
-
 /** Adds a question or an answer to the story of a nomination, once; it stays where it is, and so does its due date. */
 export const say =
   (world: Pick<World, "clock" | "mailer" | "nominations" | "registry">) =>
@@ -43,7 +42,7 @@ export const say =
     const { clock, mailer, nominations } = world;
     const { whom = "question", facts } = saying;
     const { from, actor } = await namesOf(world, speaker);
-    for (let attempt = 1; ; attempt += 1) {
+    return retryOnConflict(async () => {
       const nomination = await nominations.find(id);
       if (!nomination) throw new NotFound("nomination");
       const all = questionsIn(await nominations.events(id), whom);
@@ -64,35 +63,30 @@ export const say =
       const at = clock.now();
       const number = isQuestion ? all.length + 1 : saying.to;
       const mails = await tell(nomination, number, from, asked);
-      try {
-        await nominations.save({
-          before: nomination,
-          after: {
-            ...{ ...nomination, updatedAt: at },
-            ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
-          },
-          events: [
-            {
-              kind: isQuestion ? `${whom}-asked` : `${whom}-answered`,
-              ...{ at, actor },
-              facts: {
-                ...facts,
-                ...(isQuestion
-                  ? { question: saying.question, from }
-                  : { answer: saying.answer, to: String(number), from }),
-              },
+      await nominations.save({
+        before: nomination,
+        after: {
+          ...{ ...nomination, updatedAt: at },
+          ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
+        },
+        events: [
+          {
+            kind: isQuestion ? `${whom}-asked` : `${whom}-answered`,
+            ...{ at, actor },
+            facts: {
+              ...facts,
+              ...(isQuestion
+                ? { question: saying.question, from }
+                : { answer: saying.answer, to: String(number), from }),
             },
-          ],
-          mails,
-        });
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-        continue;
-      }
+          },
+        ],
+        mails,
+      });
       const now = mails.filter(({ notBefore }) => notBefore === undefined);
       await mailer.sendWritten(...now);
       return { outcome: "said", mailed: now.length };
-    }
+    });
   };
 
 /** Somebody with a seat by name and body; whoever answers for an office by the words of that answer. */

@@ -11,19 +11,17 @@ import {
 import { given } from "../../frame/given.ts";
 import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { readGiven, totalOf, withGiven } from "./scores.rules.ts";
 
 type LinkVisit = Pick<Visit, "form" | "frame" | "method"> & { readonly token: string };
-
-const tries = 8;
 
 /** Another alliance of the cluster checks a unit's own points by mailed link: read on GET, recorded on POST, once. */
 export const checkScores =
@@ -38,7 +36,7 @@ export const checkScores =
     });
     const followed = await followLink(world)(token, "scores");
     const { link } = followed;
-    for (let attempt = 1; ; attempt += 1) {
+    return retryOnConflict(async () => {
       const nomination = await world.nominations.find(link.subjectId);
       const sheet = nomination?.scoreSheet;
       if (sheet && isOf(link, nomination) && totalOf(sheet.lines, "checked") !== undefined)
@@ -55,18 +53,13 @@ export const checkScores =
       const scoreSheet = withGiven(sheet, "checked", read.given);
       const at = world.clock.now();
       const score = String(totalOf(scoreSheet.lines, "checked"));
-      try {
-        await world.nominations.save({
-          before: nomination,
-          after: { ...nomination, scoreSheet, updatedAt: at },
-          events: [{ kind: "scores-checked", at, actor: actorIn(link), facts: { score } }],
-        });
-        return seeOther(frame.path);
-      } catch (error) {
-        // Meanwhile something else became of the nomination: it is read again, and loses nothing.
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-      }
-    }
+      await world.nominations.save({
+        before: nomination,
+        after: { ...nomination, scoreSheet, updatedAt: at },
+        events: [{ kind: "scores-checked", at, actor: actorIn(link), facts: { score } }],
+      });
+      return seeOther(frame.path);
+    });
   };
 
 /** Whether a link is about the dossier that stands. */

@@ -1,7 +1,8 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { goingOn } from "../../nominations/freeze.rules.ts";
 import type { Finding } from "../../nominations/objections/objections.rules.ts";
 import type { World } from "../../world.ts";
@@ -9,8 +10,6 @@ import { objectionAnswered } from "./answer.mails.ts";
 import { toAnswer } from "./answer.rules.ts";
 
 type Answer = { readonly finding: Finding; readonly answer: string; readonly all: boolean };
-
-const tries = 8;
 
 /**
  * Writes the answer to the objection that was shown, or to all that wait, and mails it. With the last one the
@@ -27,7 +26,7 @@ export const writeAnswer =
     const { clock, mailer, nominations, publicUrl, registry } = world;
     const body = await registry.organisation(seat.organisationId);
     const from = [person.name, body?.name].filter(Boolean).join(", ");
-    for (let attempt = 1; ; attempt += 1) {
+    return retryOnConflict(async () => {
       const [before, objections] = await Promise.all([
         nominations.find(id),
         nominations.objections(id),
@@ -41,28 +40,23 @@ export const writeAnswer =
       const mails = answered.map((one) =>
         objectionAnswered(before, one, { finding, answer, from, publicUrl }),
       );
-      try {
-        await nominations.save({
-          before,
-          ...(left.length === 0 && before.state !== "closed"
-            ? goingOn(free, await nominations.stage(id, before.visit), at)
-            : { after: { ...(left.length === 0 ? free : before), updatedAt: at } }),
-          objections: answered.map((one) => ({ ...one, answeredAt: at })),
-          events: answered.map(({ number, text }) => ({
-            kind: "objection-answered",
-            ...{ at, actor: actorIn(seat) },
-            facts: {
-              ...{ to: String(number), finding, answer, from },
-              ...(finding !== "vague" && { objection: text }),
-            },
-          })),
-          mails,
-        });
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-        continue;
-      }
+      await nominations.save({
+        before,
+        ...(left.length === 0 && before.state !== "closed"
+          ? goingOn(free, await nominations.stage(id, before.visit), at)
+          : { after: { ...(left.length === 0 ? free : before), updatedAt: at } }),
+        objections: answered.map((one) => ({ ...one, answeredAt: at })),
+        events: answered.map(({ number, text }) => ({
+          kind: "objection-answered",
+          ...{ at, actor: actorIn(seat) },
+          facts: {
+            ...{ to: String(number), finding, answer, from },
+            ...(finding !== "vague" && { objection: text }),
+          },
+        })),
+        mails,
+      });
       await mailer.sendWritten(...mails);
       return;
-    }
+    });
   };

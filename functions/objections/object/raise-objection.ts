@@ -1,10 +1,8 @@
 import type { Objecting } from "../../../schemas/objection.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
 import { mailboxOf } from "../../frame/pure/same-person.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
 import type { World } from "../../world.ts";
-
-const tries = 8;
 
 /**
  * Writes an objection, with which the nomination rests until the desk has answered. The mail of the day
@@ -17,7 +15,7 @@ export const raiseObjection =
     email: string,
   ): Promise<"over" | "sent" | "stood"> => {
     const { clock, nominations } = world;
-    for (let attempt = 1; ; attempt += 1) {
+    return retryOnConflict(async () => {
       const [before, all] = await Promise.all([
         nominations.find(nominationId),
         nominations.objections(nominationId),
@@ -28,20 +26,13 @@ export const raiseObjection =
       if (earlier) return earlier.text === text ? "sent" : "stood";
       const number = all.length + 1;
       const after = { ...before, objected: before.objected ?? at, updatedAt: at };
-      try {
-        await nominations.save({
-          ...{ before, after },
-          objections: [
-            { nominationId, number, name, email, text, nominee: before.nominee.name, at },
-          ],
-          events: [{ kind: "objected", at, actor: { kind: "body", name: someone }, facts: {} }],
-        });
-      } catch (error) {
-        if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-        continue;
-      }
+      await nominations.save({
+        ...{ before, after },
+        objections: [{ nominationId, number, name, email, text, nominee: before.nominee.name, at }],
+        events: [{ kind: "objected", at, actor: { kind: "body", name: someone }, facts: {} }],
+      });
       return "sent";
-    }
+    });
   };
 
 /** As the story of a nomination calls whoever objected. */

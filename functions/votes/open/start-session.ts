@@ -4,6 +4,7 @@ import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { after, dayOf, secondsBetween } from "../../frame/pure/dates.ts";
 import { StaleWrite, Unavailable } from "../../frame/pure/errors.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { withAwards } from "../../nominations/past-awards.ts";
 import type { World } from "../../world.ts";
 import { hasPlaces, isUnderWay, withPlaceKinds } from "../rounds.rules.ts";
@@ -19,36 +20,44 @@ type Opened =
   | { readonly outcome: "opened" | "elsewhere"; readonly session: Session }
   | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
 
-/** More changes of a list than can come together: each time one of them is first. */
-const tries = 16;
-
 /**
  * Fixes list and electorate, and starts the vote. Of several sessions that are opened over the same
  * nominees at once, one is; and none with a nominee who leaves or is frozen at that moment.
  */
 export const openSession =
   (world: Pick<World, "clock" | "executions" | "nominations" | "registry" | "sessions">) =>
-  async (opening: Opening): Promise<Opened> => {
-    let { waiting } = opening;
-    for (let attempt = 1; attempt <= tries; attempt += 1) {
-      // Sent before: what was opened then stands, even if its nominations no longer wait.
-      const before = await world.sessions.find(opening.id);
-      if (before) return start(world, before, opening);
-      const wanted = await asTheyStand(world, opening.form.nominations, waiting);
-      const rest = leftOut(opening.form, waiting, world.clock.now());
-      const all = { ...wanted, nominations: [...wanted.nominations, ...rest] };
-      const prepared = await prepareSession(world)({ ...opening, waiting: all });
-      if (prepared.outcome === "refused") {
-        const session = sessionWithAll(opening.form.nominations, waiting);
-        return session ? { outcome: "elsewhere", session } : prepared;
-      }
-      const candidates = await withAwards(world)(prepared.session.candidates);
-      const session = await openFrom(world, { ...prepared.session, candidates }, wanted);
-      if (session) return start(world, session, opening);
-      waiting = await waitingNominations(world)(opening.season, opening.body);
-    }
-    throw new Unavailable("the list of a session changes all the time");
-  };
+  (opening: Opening): Promise<Opened> =>
+    retryOnConflict(
+      async (attempt): Promise<Opened> => {
+        const waiting =
+          attempt === 1
+            ? opening.waiting
+            : await waitingNominations(world)(opening.season, opening.body);
+        // Sent before: what was opened then stands, even if its nominations no longer wait.
+        const before = await world.sessions.find(opening.id);
+        if (before) return start(world, before, opening);
+        const wanted = await asTheyStand(world, opening.form.nominations, waiting);
+        const rest = leftOut(opening.form, waiting, world.clock.now());
+        const all = { ...wanted, nominations: [...wanted.nominations, ...rest] };
+        const prepared = await prepareSession(world)({ ...opening, waiting: all });
+        if (prepared.outcome === "refused") {
+          const session = sessionWithAll(opening.form.nominations, waiting);
+          return session ? { outcome: "elsewhere", session } : prepared;
+        }
+        const candidates = await withAwards(world)(prepared.session.candidates);
+        const session = await openFrom(world, { ...prepared.session, candidates }, wanted);
+        if (session) return start(world, session, opening);
+        throw new StaleWrite(`The nominations of session ${opening.id} changed`);
+      },
+      {
+        maxAttempts: 16,
+        onExhausted: (cause) => {
+          throw new Unavailable(`The nominations of session ${opening.id} keep changing`, {
+            cause,
+          });
+        },
+      },
+    );
 
 /** Those that were ticked, read again one by one: a list is a moment older. */
 const asTheyStand = async (

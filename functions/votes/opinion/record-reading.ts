@@ -2,8 +2,9 @@ import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Answer, Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { NotFound, Unavailable } from "../../frame/pure/errors.ts";
+import { StaleWrite, NotFound, Unavailable } from "../../frame/pure/errors.ts";
 import { maybeOnePerson } from "../../frame/pure/same-person.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { sealAnswers } from "../drop-ballot.ts";
 import type { OpinionReader } from "../session-body.rules.ts";
@@ -29,9 +30,6 @@ type Recorded =
     }
   | { readonly outcome: "closed" | "yourself" | "other-paper" };
 
-/** More people than read one paper at the same moment. */
-const tries = 8;
-
 /**
  * Keeps what somebody reads on a member's paper. Once two people have read the same it is a ballot, which
  * waits until the round closes, and is not read again. Nothing that is answered depends on whether the
@@ -45,39 +43,49 @@ export const recordReading =
   async (session: Session, { member, scan, reader, by, answers }: Typed): Promise<Recorded> => {
     const { id: sessionId, round } = session;
     const paper = await bytesOf(world)(scan);
-    for (let attempt = 1; attempt <= tries; attempt += 1) {
-      const before = await world.ballotBoxes.opinion(sessionId, round, member.personId);
-      if (before?.ready !== undefined) return { outcome: "kept", opinion: before, differences: [] };
-      const stood = before?.scan.id === scan.id ? opened(world, before, paper) : undefined;
-      if (reader === "compares" && !stood) return { outcome: "other-paper" };
-      if (reader === "compares" && stood && (await areOne(world, stood.entered.by, by)))
-        return { outcome: "yourself" };
+    return retryOnConflict(
+      async (): Promise<Recorded> => {
+        const before = await world.ballotBoxes.opinion(sessionId, round, member.personId);
+        if (before?.ready !== undefined)
+          return { outcome: "kept", opinion: before, differences: [] };
+        const stood = before?.scan.id === scan.id ? opened(world, before, paper) : undefined;
+        if (reader === "compares" && !stood) return { outcome: "other-paper" };
+        if (reader === "compares" && stood && (await areOne(world, stood.entered.by, by)))
+          return { outcome: "yourself" };
 
-      const now = world.clock.now();
-      const readings = withReading(stood, reader, { by, at: now, answers });
-      const other = reader === "enters" ? readings.compared : readings.entered;
-      const differences = other ? differencesOf(answers, other.answers) : [];
-      const own = reader === "enters" ? stood?.entered : stood?.compared;
-      if (before && own?.by === by && JSON.stringify(own.answers) === JSON.stringify(answers)) {
-        return { outcome: "kept", opinion: before, differences };
-      }
-      const opinion: WrittenOpinion = {
-        ...{ sessionId, round, personId: member.personId, scan, version: before?.version ?? 0 },
-        ...(await sealed(world, session, member, { readings, paper })),
-        ...(differences.length > 0 && {
-          differing: differences.map(({ nominationId }) => nominationId),
-        }),
-      };
-      const mails = await mailsAbout(world)(session, member, opinion, reader);
-      const kept = await world.ballotBoxes.keepOpinion(opinion, now, mails);
-      if (kept === "closed") return { outcome: "closed" };
-      if (kept === "kept") {
-        await world.mailer.sendWritten(...mails);
-        const saved = { ...opinion, version: opinion.version + 1 };
-        return { outcome: "kept", opinion: saved, differences };
-      }
-    }
-    throw new Unavailable("a written opinion changes all the time");
+        const now = world.clock.now();
+        const readings = withReading(stood, reader, { by, at: now, answers });
+        const other = reader === "enters" ? readings.compared : readings.entered;
+        const differences = other ? differencesOf(answers, other.answers) : [];
+        const own = reader === "enters" ? stood?.entered : stood?.compared;
+        if (before && own?.by === by && JSON.stringify(own.answers) === JSON.stringify(answers)) {
+          return { outcome: "kept", opinion: before, differences };
+        }
+        const opinion: WrittenOpinion = {
+          ...{ sessionId, round, personId: member.personId, scan, version: before?.version ?? 0 },
+          ...(await sealed(world, session, member, { readings, paper })),
+          ...(differences.length > 0 && {
+            differing: differences.map(({ nominationId }) => nominationId),
+          }),
+        };
+        const mails = await mailsAbout(world)(session, member, opinion, reader);
+        const kept = await world.ballotBoxes.keepOpinion(opinion, now, mails);
+        if (kept === "closed") return { outcome: "closed" };
+        if (kept === "kept") {
+          await world.mailer.sendWritten(...mails);
+          const saved = { ...opinion, version: opinion.version + 1 };
+          return { outcome: "kept", opinion: saved, differences };
+        }
+        throw new StaleWrite(`A written opinion in session ${sessionId} changed`);
+      },
+      {
+        onExhausted: (cause) => {
+          throw new Unavailable(`A written opinion in session ${sessionId} keeps changing`, {
+            cause,
+          });
+        },
+      },
+    );
   };
 
 /** Whether two accounts are, or may be, one person's. */

@@ -13,11 +13,12 @@ import {
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { lastTie } from "../results.rules.ts";
 import { poolsOf } from "../rounds.rules.ts";
@@ -86,8 +87,6 @@ type Settled = {
   readonly session: Session;
 };
 
-const tries = 8;
-
 /**
  * Records what the chair decided and lets the workflow go on. The first decision stands; one that
  * comes when the wait was given up changes nothing. What fails after recording is healed by the sweep.
@@ -107,27 +106,21 @@ const settleTie =
     return settled;
   };
 
-const recorded = async (
+const recorded = (
   { sessions, clock }: Pick<World, "clock" | "sessions">,
   sessionId: Id,
   decision: Omit<ChairDecision, "at">,
-): Promise<Settled> => {
-  for (let attempt = 1; ; attempt += 1) {
+): Promise<Settled> =>
+  retryOnConflict(async () => {
     const session = await sessions.find(sessionId);
     if (!session) throw new NotFound("session");
     if (session.chairDecision) return { outcome: "already", session };
     if (session.state !== "tied" || session.chairWait?.lapsed !== undefined) {
       return { outcome: "over", session };
     }
-    try {
-      const chairDecision = { ...decision, at: clock.now() };
-      return { outcome: "settled", session: await sessions.save({ ...session, chairDecision }) };
-    } catch (error) {
-      // The wait was prolonged or given up at the same moment: look again.
-      if (!(error instanceof StaleWrite) || attempt === tries) throw error;
-    }
-  }
-};
+    const chairDecision = { ...decision, at: clock.now() };
+    return { outcome: "settled", session: await sessions.save({ ...session, chairDecision }) };
+  });
 
 export const handler = page({
   name: "decide-tie",
