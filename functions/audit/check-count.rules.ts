@@ -4,6 +4,7 @@ import { canonical } from "../frame/pure/audit-chain.ts";
 import { dayOf } from "../frame/pure/dates.ts";
 import { tally, type Counted } from "../votes/count/tally.rules.ts";
 import { resultSentence } from "../votes/results.rules.ts";
+import { hasTooFewBallots } from "../votes/secrecy.rules.ts";
 import { differing } from "./differing.rules.ts";
 
 /** How entries and digests are made. */
@@ -38,9 +39,12 @@ export const checkCount = (
           })),
         ),
         ...differing([{ what: "nominees", recorded: namesOf(stored), found: namesOf(candidates) }]),
-        ...candidates.flatMap((counted) =>
-          figuresWrong(stored.find(sameNominee(counted)), counted, round),
-        ),
+        ...candidates.flatMap((counted) => {
+          const wrong = figuresWrong(stored.find(sameNominee(counted)), counted, round);
+          return wrong.length > 0 && (!again.quorate || hasTooFewBallots(counted))
+            ? [`${counted.name}: the result differs from the recount; its counts are secret`]
+            : wrong;
+        }),
       ],
     },
     {

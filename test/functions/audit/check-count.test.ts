@@ -39,6 +39,12 @@ describe("a count", () => {
     );
   });
 
+  it("does not report the counts of a recount without a quorum", () => {
+    const found = differences(result, ballots.slice(0, 2));
+    expect(found).toContain("HTX số 2: the result differs from the recount; its counts are secret");
+    expect(found.join("\n")).not.toMatch(/, (agree|disagree|returned|abstain|result):/u);
+  });
+
   it("says the sentence of a result that was turned round", () => {
     expect(differences(forged({ outcome: "not-chosen", why: "below-threshold" }))).toEqual([
       "HTX số 1, outcome: the record says not-chosen, but it is chosen",
