@@ -8,7 +8,7 @@ import {
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import type { VoteRule } from "../../schemas/vote-rule.ts";
+import { VoteRule } from "../../schemas/vote-rule.ts";
 import { inForce } from "../frame/pure/dates.ts";
 import { citedByNumber } from "../nominations/letter/bases.rules.ts";
 
@@ -41,7 +41,10 @@ export const ruleFor = (
     regulations.filter((regulation) => appliesTo(regulation, body)),
   );
 
-/** The rules that a new session stores, one for each award on its list. */
+/**
+ * The rules that a new session stores, one for each award on its list. They are parsed so that the
+ * digest taken at the opening covers exactly the fields that are read back.
+ */
 export const rulesForList = (
   body: VotingBody,
   candidates: readonly Pick<Candidate, "award">[],
@@ -50,7 +53,7 @@ export const rulesForList = (
 ): NonNullable<Session["rules"]> => {
   const awards = new Set(candidates.map(({ award }) => award));
   return Object.fromEntries(
-    Array.from(awards, (award) => [award, ruleFor(body, award, day, regulations)]),
+    Array.from(awards, (award) => [award, VoteRule.parse(ruleFor(body, award, day, regulations))]),
   );
 };
 

@@ -1,6 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { ruleFor, sessionRule } from "../../../functions/votes/applicable-rule.rules.ts";
+import { digest } from "../../../functions/adapters/keys.ts";
+import {
+  ruleFor,
+  rulesForList,
+  sessionRule,
+} from "../../../functions/votes/applicable-rule.rules.ts";
+import { openingDigest } from "../../../functions/votes/count/check-ballots.rules.ts";
+import { Session } from "../../../schemas/session.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import { aSession } from "../../support/a-session.ts";
 
 const council = { body: "council" } as const;
 const cluster = { body: "cluster", clusterId: "tay-nguyen" } as const;
@@ -67,6 +75,16 @@ describe.each(days)("on %s, under %s", (day, decree) => {
     expect(sessionRule({}, "MERIT_BCH", day).passing).toBe("majority");
   });
 });
+
+it.each([council, cluster])(
+  "the opening digest of a $body session survives storage and covers its rules",
+  (body) => {
+    const rules = rulesForList(body, [{ award: "FLAG_VCA" }], "2024-05-01", []);
+    const opened = openingDigest(aSession({}, { rules }), digest);
+    expect(openingDigest(Session.parse(aSession({}, { rules })), digest)).toBe(opened);
+    expect(openingDigest(aSession(), digest)).not.toBe(opened);
+  },
+);
 
 describe("an entered regulation", () => {
   const entered = (from: string, changes: VoteRegulation["changes"]): VoteRegulation => ({
