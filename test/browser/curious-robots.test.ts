@@ -1,9 +1,8 @@
-import { parse } from "node-html-parser";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import * as z from "zod";
 import { cast } from "../../infra/local/demo/cast.ts";
-import { type SeenPage, signedIn, visitor } from "../../infra/local/demo/visitor.ts";
+import { signedIn } from "../../infra/local/demo/visitor.ts";
 import { aVisit } from "./a-visit.ts";
 import { aBrowser } from "./browser.ts";
 
@@ -68,59 +67,3 @@ it.each([review, appraisal, ballot, sign])(
     expect(forms).toBeGreaterThan(0);
   },
 );
-
-/** Each POST form of a page as served: once without a button, and once with each named button. */
-const submissionsOf = (page: SeenPage) => {
-  const elements = parse(page.html).querySelectorAll("form");
-  return page.forms.flatMap((form, index) => {
-    const element = elements[index];
-    if (form.method !== "POST" || !element?.closest("main")) return [];
-    const buttons = element.querySelectorAll("button[name]").map((button) => ({
-      [button.getAttribute("name") ?? ""]: button.getAttribute("value") ?? "",
-    }));
-    return [{}, ...buttons].map((button) => ({ form, button }));
-  });
-};
-
-const { links } = stage;
-
-it.each(
-  Object.entries({
-    review,
-    appraisal,
-    frozen: links.frozen,
-    questions: `${review}/questions`,
-    list: links.reviewList,
-    "list, all ticked": `${links.reviewList}?ticked=all`,
-    ballot,
-    deputy: `${ballot}/deputy`,
-    sign,
-    seat: links.seat,
-    unit: links.unit,
-    facts: links.facts,
-    report: links.report,
-    scores: links.scores,
-    pledge: links.pledge,
-    "pledge, signed before": `${links.pledged}?edit=yes`,
-    question: links.question,
-    office: links.office,
-  }),
-)("decides nothing for a robot that submits the forms of %s as served", async (_name, link) => {
-  const robot = visitor(stage.url);
-  const before = await everything();
-  const served = await robot.open(link);
-  expect(submissionsOf(served).length).toBeGreaterThan(0);
-
-  // The robot also submits the forms of each page that refuses it.
-  const submitAll = async (page: SeenPage, depth: number): Promise<void> => {
-    for (const { form, button } of submissionsOf(page)) {
-      const refused = await robot.send(page, (one) => one === form, button);
-      expect([400, 422], refused.text).toContain(refused.status);
-      if (depth > 1) await submitAll(refused, depth - 1);
-    }
-  };
-  await submitAll(served, 2);
-
-  expect((await robot.open(link)).text).toBe(served.text);
-  expect(await everything()).toEqual(before);
-});

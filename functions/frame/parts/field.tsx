@@ -104,7 +104,8 @@ export const TextField = ({
       name={field.name}
       type={type}
       value={value ?? ""}
-      inputmode={inputmode}
+      // A queried amount may need its unit, which a decimal keypad cannot type.
+      inputmode={inputmode === "decimal" && errorOf(field) !== undefined ? undefined : inputmode}
       autocomplete={autocomplete}
       maxlength={maxlength}
       {...described(field, understood !== undefined)}

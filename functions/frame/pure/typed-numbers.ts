@@ -81,7 +81,7 @@ export const parseNumber = (typed: string, field: NumberField): ParsedNumber => 
     return {
       kind: "ambiguous",
       doubt: "comma",
-      spellings: [respell(numeral.replace(",", "")), respell(`${numeral}0`)],
+      spellings: [respell(numeral.replace(",", "")), respell(clearDecimal(numeral))],
       conventional: value,
     };
   }
@@ -95,6 +95,10 @@ export const parseNumber = (typed: string, field: NumberField): ParsedNumber => 
   }
   return { kind: "number", value };
 };
+
+/** `1,500` as `1,5` and `1,125` as `1,1250`: only three decimals look like thousands. */
+const clearDecimal = (numeral: string): string =>
+  numeral.endsWith("0") ? numeral.replace(/,?0+$/u, "") : `${numeral}0`;
 
 /** The field's own unit, if an amount is so large that it needs one. */
 const unitToAdd = (amount: number, field: NumberField): string | undefined => {

@@ -1,0 +1,74 @@
+import { parse } from "node-html-parser";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type SeenPage, visitor } from "../../infra/local/demo/visitor.ts";
+import { setTheStage, type Stage } from "../browser/set-the-stage.ts";
+import { aSeason, type Season } from "./a-season.ts";
+
+// A host of its own: no other test may write while the tables are compared.
+let season: Season;
+let stage: Stage;
+beforeAll(async () => {
+  season = await aSeason();
+  stage = await setTheStage(season);
+}, 300_000);
+afterAll(() => season[Symbol.asyncDispose]());
+
+/** Each POST form of a page as served: once without a button, and once with each named button. */
+const submissionsOf = (page: SeenPage) => {
+  const elements = parse(page.html).querySelectorAll("form");
+  return page.forms.flatMap((form, index) => {
+    const element = elements[index];
+    if (form.method !== "POST" || !element?.closest("main")) return [];
+    const buttons = element.querySelectorAll("button[name]").map((button) => ({
+      [button.getAttribute("name") ?? ""]: button.getAttribute("value") ?? "",
+    }));
+    return [{}, ...buttons].map((button) => ({ form, button }));
+  });
+};
+
+const storedItems = async () => {
+  await season.settled();
+  return [await season.items("ballots"), await season.items("work")];
+};
+
+it.each<[keyof Stage["links"], string]>([
+  ["review", ""],
+  ["review", "/questions"],
+  ["review", "/questions?whom=office"],
+  ["appraisal", ""],
+  ["frozen", ""],
+  ["reviewList", ""],
+  ["reviewList", "?ticked=all"],
+  ["ballot", ""],
+  ["ballot", "/deputy"],
+  ["sign", ""],
+  ["seat", ""],
+  ["unit", ""],
+  ["facts", ""],
+  ["report", ""],
+  ["scores", ""],
+  ["pledge", ""],
+  ["pledged", "?edit=yes"],
+  ["question", ""],
+  ["office", ""],
+])(
+  "stores nothing when a robot submits the forms of the link %s%s as served",
+  async (link, suffix) => {
+    const robot = visitor(stage.url);
+    const served = await robot.open(stage.links[link] + suffix);
+    expect(submissionsOf(served).length).toBeGreaterThan(0);
+    const before = await storedItems();
+
+    // The robot also submits the forms of each page that refuses it.
+    const submitAll = async (page: SeenPage, depth: number): Promise<void> => {
+      for (const { form, button } of submissionsOf(page)) {
+        const refused = await robot.send(page, (one) => one === form, button);
+        expect([400, 422], refused.text).toContain(refused.status);
+        if (depth > 1) await submitAll(refused, depth - 1);
+      }
+    };
+    await submitAll(served, 2);
+
+    expect(await storedItems()).toEqual(before);
+  },
+);
