@@ -4,6 +4,7 @@ import { type Effort, startEffort, usualLimits } from "./inspection/effort.ts";
 import { Refusal } from "./inspection/refusal.ts";
 import { decodeEntities } from "./inspection/xml-tags.ts";
 import { readZipEntries, weighEntry, type ZipEntry } from "./inspection/zip-entries.ts";
+import { readCsv } from "./read-csv.ts";
 
 /** Rows with something in them; the country has some 35,000 cooperatives. */
 const mostRows = 60_000;
@@ -23,8 +24,11 @@ export const readTable: TableReader = async (file) => {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.length);
   if (bytes.subarray(0, oldFormat.length).equals(oldFormat)) return { outcome: "old" };
   try {
-    const rows = bytes.toString("latin1", 0, 2) === "PK" ? await readSheet(bytes) : readCsv(bytes);
-    return rows.length > mostRows ? { outcome: "too-large" } : { outcome: "read", rows };
+    const rows =
+      bytes.toString("latin1", 0, 2) === "PK"
+        ? await readSheet(bytes)
+        : readCsv(bytes, mostRows, startEffort(limits));
+    return { outcome: "read", rows };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const large = error.reason === "decompression-bomb" || error.reason === "timed-out";
@@ -172,50 +176,5 @@ const walk = (xml: string, see: (tag: Tag) => void) => {
       text: () => xml.slice(end + 1, next < 0 ? undefined : next),
     });
     at = next;
-  }
-};
-
-/** A table as text: UTF-8 or what Excel calls Unicode, parted by whatever its first line has most of. */
-const readCsv = (bytes: Buffer): TableRow[] => {
-  const text = `${textOf(bytes)}\n`;
-  const [first = ""] = text.split("\n", 1);
-  const marks = [";", ",", "\t"];
-  const mark = marks.toSorted((one, two) => first.split(two).length - first.split(one).length)[0];
-  const ends = new RegExp(`[${mark}\r\n]`, "g");
-  const rows: TableRow[] = [];
-  let cells: string[] = [];
-  for (let at = 0, number = 1; at < text.length; at += 1) {
-    let quoted = "";
-    if (text[at] === '"') {
-      const close = closingQuote(text, at + 1);
-      quoted = text.slice(at + 1, close).replaceAll('""', '"');
-      at = close + 1;
-    }
-    ends.lastIndex = at;
-    const end = ends.exec(text)?.index ?? text.length;
-    cells.push(quoted + text.slice(at, end));
-    at = end;
-    if (text[at] === mark) continue;
-    if (text[at] === "\r" && text[at + 1] === "\n") at += 1;
-    if (cells.some((cell) => cell !== "")) rows.push({ number, cells });
-    cells = [];
-    number += 1;
-  }
-  return rows;
-};
-
-/** Two quotes stand for one that is meant. */
-const closingQuote = (text: string, from: number): number => {
-  for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2))
-    if (text[at + 1] !== '"') return at;
-  throw new Refusal("damaged", "csv");
-};
-
-const textOf = (bytes: Buffer): string => {
-  const wide = bytes[0] === 0xff && bytes[1] === 0xfe;
-  try {
-    return new TextDecoder(wide ? "utf-16le" : "utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    throw new Refusal("damaged", "encoding");
   }
 };

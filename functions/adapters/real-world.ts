@@ -47,7 +47,6 @@ import { callHook as hookCaller } from "./call-hook.ts";
 import { systemClock, systemRandom } from "./system.ts";
 import { webauthnPasskeys } from "./webauthn-passkeys.ts";
 import { dynamoWorkTable } from "./work-table.ts";
-import { writeDocument } from "./write-document.ts";
 import { writeWorkbook } from "./write-workbook.ts";
 
 /*
@@ -161,7 +160,8 @@ export const drawLetter = (): ports.World["drawLetter"] => async (paper) =>
   (await import("./paper/draw-letter.ts")).drawLetter(paper);
 export const drawMinutes = (): ports.World["drawMinutes"] => async (paper) =>
   (await import("./paper/draw-minutes.ts")).drawMinutes(paper);
-export const makeDocument = (): ports.DocumentMaker => writeDocument;
+export const makeDocument = (): ports.DocumentMaker => async (document) =>
+  (await import("./write-document.ts")).writeDocument(document);
 export const makeWorkbook = (): ports.WorkbookMaker => writeWorkbook;
 export const mode = (): ports.World["mode"] => (sealed() ? "configured" : "mock");
 const sealed = (): boolean => setting("SEAL_MODE") === "configured";
