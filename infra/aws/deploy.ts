@@ -39,7 +39,7 @@ const parseContext = (): ReadonlyMap<string, string> => {
 const context = parseContext();
 
 /** Given to the CDK explicitly, because the folder of an installation has no cdk.json. */
-const appCommand = `"${process.execPath}" "${scriptPath("infra/aws/app")}"`;
+const appCommand = `node "${scriptPath("infra/aws/app")}"`;
 
 const written = ({ what, command }: ToDo): string[] => [
   `- ${what}`,

@@ -163,9 +163,13 @@ describe("the installed package", () => {
   });
 
   it("synthesises the stacks from the prebuilt bundles when deploying", async () => {
-    // Stands in for the CDK's command, which needs an account: it only runs the app it is given.
-    const cdk =
-      '#!/bin/sh\nwhile [ "$1" != --app ]; do shift; done\nCDK_OUTDIR=cdk.out sh -c "$2"\n';
+    // Deploying needs an account, so the real CDK command synthesises with the same arguments.
+    const cdk = `#!/bin/sh
+shift
+unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+export CDK_DISABLE_CLI_TELEMETRY=true
+exec node_modules/aws-cdk/bin/cdk synth --quiet --no-notices --no-lookups "$@"
+`;
     writeFileSync(join(installed.folder, "cdk"), cdk, { mode: 0o755 });
     using account = await startFakeAccount(aReadyAccount);
 
@@ -191,5 +195,5 @@ describe("the installed package", () => {
       expect(readdirSync(join(out, asset))).toEqual(["index.js", "index.js.map"]);
     }
     expect(packageFiles()).toEqual(filesAsInstalled);
-  });
+  }, 300_000);
 });
