@@ -86,7 +86,7 @@ describe("a member's role that passes on while a session is open", () => {
       visitBy(admin, {
         ...{ method: "POST", path: "/registry/roles/lm-kon-tum/cluster-voter" },
         params: { organisation: "lm-kon-tum", role: "cluster-voter" },
-        form: new URLSearchParams({ from: "an-kon-tum", name: "Bình", email: binh }),
+        form: new URLSearchParams({ from: "an-kon-tum", name: "Bình", email: binh, reason: "" }),
       }),
     );
     expect([alone.status, (await world.session(1)).passed]).toEqual([422, undefined]);
