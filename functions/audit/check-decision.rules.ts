@@ -37,9 +37,10 @@ export const checkDecision = (proof: DecisionProof): Check => {
 };
 
 const datesWrong = ({ decision, session, chains }: DecisionProof): string[] => {
-  const { approval, date, tallyDigest, chainHead } = decision;
+  const { approval, date, tallyDigest, chainHead, number, state } = decision;
+  const isUnsigned = (state === "waiting" || state === "cancelled") && number === undefined;
   return [
-    ...(approval ? [] : ["nobody approved it"]),
+    ...(approval || isUnsigned ? [] : ["nobody approved it"]),
     ...differing([
       { what: "date", recorded: date, found: date && approval && dayOf(approval.at) },
       { what: "audit digest", recorded: chainHead, found: chainHead && chains },
