@@ -33,10 +33,14 @@ export const showWaiting =
   async ({ frame, token, query }: LinkVisit): Promise<Reply> => {
     const reviewPath = await linkedReviewPath(world, token);
     const followed = await followReviews(world)(token, reviewPath);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     if (reviewPath !== undefined && isSingleDossierLink(followed.link)) {
-      return seeOther(`${pathOf(frame)}/${reviewPath}`);
+      const { subjectId, occasion } = followed.link;
+      // A link that can no longer act still shows the answer that was recorded for its review.
+      const hasPage =
+        followed.outcome === "live" || (await world.nominations.stage(subjectId, occasion))?.answer;
+      if (hasPage) return seeOther(`${pathOf(frame)}/${reviewPath}`);
     }
+    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     const { registry, clock } = world;
     const seats = await reviewingSeats(world)(followed.link.personId);
     const bodies = seats.map(({ organisationId }) => organisationId);
