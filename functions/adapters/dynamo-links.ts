@@ -24,7 +24,7 @@ const voided = (hash: string, reason: VoidReason): Write => ({
 });
 
 /** Everything of a link but whether it was ended. */
-const stamped = ({ void: _void, stamp: _stamp, ...link }: Link): object => link;
+export const stamped = ({ void: _void, stamp: _stamp, ...link }: Link): object => link;
 
 /** A mail as its reader gets it, with what only the reader may know. */
 export const withSecret = (mail: Mail, secret: string): Mail => ({

@@ -28,7 +28,7 @@ import { rowAs, type WorkTable } from "./work-table.ts";
 const pageSize = 50;
 
 /** Where a nomination is listed: with its owner always, with holder, queue and desk while open. */
-const listing = (nomination: Nomination) => ({
+export const listing = (nomination: Nomination) => ({
   placePK: lists.placeOfOwner(nomination.ownerId),
   placeSK: `${nomination.createdAt}#${nomination.id}`,
   ...(nomination.state !== "closed" &&

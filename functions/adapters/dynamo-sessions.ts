@@ -102,7 +102,7 @@ const fewSessions = 3;
 const mostWrites = 100;
 
 /** The sessions that a body has opened in a season: of two opened at once, one finds that it moved. */
-const Opened = z.object({ sessionIds: z.array(Id), version: z.int().positive() });
+export const Opened = z.object({ sessionIds: z.array(Id), version: z.int().positive() });
 
 /** A session as it is written, with those of its parts that are new. */
 const writesOf = (session: Session): Write[] => [

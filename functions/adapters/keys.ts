@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { registryLayoutKey } from "../../schemas/data-format.ts";
 import type { YearOfCampaign } from "../../schemas/pledge.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import { wayInKey } from "../../schemas/web-session.ts";
@@ -47,7 +48,7 @@ export const keys = {
   /** Those of a year lie together: few, and read at once. */
   scale: (clusterId: string, year: number): Key => ({ PK: `SCALES#${year}`, SK: clusterId }),
   /** How the rows of the registry lie. */
-  registryLayout: (): Key => ({ PK: "REGISTRY-LAYOUT", SK: "REGISTRY-LAYOUT" }),
+  registryLayout: (): Key => registryLayoutKey,
   season: (id: string): Key => ({ PK: `SEASON#${id}`, SK: "SEASON" }),
   /** Beside its season, from where the sums are counted anew. */
   nominated: (seasonId: string, nominationId: string): Key => ({

@@ -9,6 +9,8 @@ import { dynamoDecisions } from "./dynamo-decisions.ts";
 import { dynamoHooks } from "./dynamo-hooks.ts";
 import { dynamoLinks } from "./dynamo-links.ts";
 import { dynamoMailRecords } from "./mail/dynamo-mail-records.ts";
+import { dynamoDataFormat } from "./migrations/dynamo-data-format.ts";
+import { tableScanner } from "./migrations/scan-table.ts";
 import { dynamoMovedHeads } from "./dynamo-moved-heads.ts";
 import { dynamoNominations } from "./dynamo-nominations.ts";
 import { dynamoOpinionScans } from "./ballots/dynamo-opinion-scans.ts";
@@ -192,6 +194,14 @@ export const readPaper = (): ports.PaperReader => paperReader;
 export const readTable = (): ports.TableReader => tableReader;
 export const signingKey = /* @__PURE__ */ once((): ports.SigningKey =>
   kmsSigningKey(setting("SIGNING_KEY_ID")),
+);
+export const dataFormat = /* @__PURE__ */ once((): ports.DataFormatStore =>
+  dynamoDataFormat({
+    table: workTable(),
+    scanner: tableScanner(setting("TABLE_NAME")),
+    clock: systemClock,
+    signAccess: accessStamping.stamp,
+  }),
 );
 export const movedHeads = /* @__PURE__ */ once((): ports.MovedHeads =>
   dynamoMovedHeads(workTable()),

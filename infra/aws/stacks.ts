@@ -6,6 +6,7 @@ import { manifest } from "../../functions/manifest.ts";
 import type { Env } from "../../schemas/env.ts";
 import { Alarms } from "./constructs/alarms.ts";
 import { Buckets } from "./constructs/buckets.ts";
+import { DataMigration } from "./constructs/data-migration.ts";
 import { Happenings } from "./constructs/happenings.ts";
 import { Keys } from "./constructs/keys.ts";
 import { Machines } from "./constructs/machines.ts";
@@ -91,10 +92,14 @@ class SuyTonStack extends Stack {
       website.route(name, made);
       happenings.bring(name, made);
     }
+    const migration = new DataMigration(this, "Migration", functions.named("MigrateData").lambda);
+    // No function of the previous release may still write the old format.
+    migration.node.addDependency(functions);
     const registry = new RegistryLoad(this, "Registry", {
       loader: functions.named("LoadRegistry").lambda,
       firstAdministrator: settings.adminEmail,
     });
+    registry.node.addDependency(migration);
     new Alarms(this, "Alarms", {
       email: settings.alarmEmail,
       key: keys.records,
@@ -106,7 +111,12 @@ class SuyTonStack extends Stack {
     });
 
     this.#say("PublicUrl", publicUrl, "Where people reach the pages");
-    this.#say("RegistryLoaded", registry.answer, "What loading the registry answered");
+    this.#say("RegistryLoaded", registry.result, "What loading the registry answered");
+    this.#say(
+      "DataMigrated",
+      migration.result,
+      "The data format before and after the last migration",
+    );
   }
 
   #say(id: string, value: string, description: string): void {

@@ -1,8 +1,5 @@
 #!/usr/bin/env node
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import * as z from "zod";
-import { codeRoot } from "../installation.ts";
+import { productVersion } from "../product-version.ts";
 import { stopWhenOrphaned } from "../signals.ts";
 import { parseArguments } from "./parse-arguments.ts";
 import { runCommand } from "./run-command.ts";
@@ -12,11 +9,6 @@ import { runCommand } from "./run-command.ts";
  * commands that it starts run on Node 24.
  */
 
-const readVersion = (): string =>
-  z
-    .object({ version: z.string() })
-    .parse(JSON.parse(readFileSync(join(codeRoot, "package.json"), "utf8"))).version;
-
 const main = async (): Promise<number> => {
   const action = parseArguments(process.argv.slice(2));
   switch (action.kind) {
@@ -24,7 +16,7 @@ const main = async (): Promise<number> => {
       process.stdout.write(`${action.text}\n`);
       return 0;
     case "version":
-      process.stdout.write(`${readVersion()}\n`);
+      process.stdout.write(`${productVersion}\n`);
       return 0;
     case "refuse":
       process.stderr.write(`suy-ton: ${action.reason}\n`);

@@ -1,7 +1,9 @@
-import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { readFolderMarker } from "./migrations/folder-marker.ts";
 import { StartFailure } from "./reason-of.ts";
+import { assertDataFolderWritable } from "./writable-folder.ts";
 
 /** A data folder that belongs to this host until it is released or the process ends, however. */
 type DataFolder = {
@@ -20,6 +22,12 @@ export class FolderInUse extends StartFailure {
     this.url = /answers at (\S+)$/u.exec(owner)?.[1];
   }
 }
+
+/** Refuses a data folder of a newer format or without write permission. Changes nothing, not even the lock. */
+export const assertFolderUsable = (folder: string): void => {
+  if (existsSync(join(folder, "format.json"))) readFolderMarker(folder);
+  assertDataFolderWritable(folder);
+};
 
 /**
  * Takes a data folder for one host alone. The lock is the system's own on an empty SQLite file, so a

@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
+import { currentFormat } from "../../schemas/data-format.ts";
 import { accessFor, type Access } from "./access.ts";
 import { callTask, invokeOrThrow } from "./call-task.ts";
 import { keptClock, type VirtualClock } from "./clock.ts";
-import { takeDataFolder } from "./data-folder.ts";
+import { assertFolderUsable, takeDataFolder } from "./data-folder.ts";
 import { people } from "./demo/people.ts";
 import type { Mailbox } from "./emulators/mail/mailbox.ts";
 import { bundleOf } from "./functions/bundler.ts";
@@ -17,12 +18,15 @@ import { keptPorts, keptSecret } from "./kept-file.ts";
 import { callsForLater, hearEvents } from "./later.ts";
 import { logFile } from "./log-file.ts";
 import { ensureMachines } from "./machines.ts";
+import { writeFolderMarker } from "./migrations/folder-marker.ts";
+import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
+import { readTableFormat } from "./migrations/table-marker.ts";
 import { startSchedules } from "./schedules.ts";
 import { mustBeUsable, openSealFolder, placeSeal, sealSettings } from "./seal-folder.ts";
 import { startServices } from "./services.ts";
 import { type Endpoints, endpointVariables, helpLineSet, settingsOf } from "./settings.ts";
 import type { Running } from "./states/states-service.ts";
-import { mustBeWhole, mustHoldRecords, showsDemonstration } from "./used-folder.ts";
+import { mustHoldRecords, showsDemonstration } from "./used-folder.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 
@@ -82,10 +86,11 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   process.env["TZ"] = "UTC";
 
   await using started = new AsyncDisposableStack();
+  assertFolderUsable(dataDir);
   const folder = takeDataFolder(dataDir);
   started.defer(folder.release);
-  mustBeWhole(folder.path, outside);
   const access = accessFor(keptSecret(folder.path), functions);
+  const folderState = await prepareFolder(folder.path, access, outside);
   const clock = keptClock(folder.path, clockStart);
   started.defer(clock.stop);
   const door =
@@ -117,6 +122,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   started.defer(services.close);
   const { endpoints, mailbox } = services;
   await mustHoldRecords(folder.path, endpoints, access);
+  const tableFormat = await readTableFormat(endpoints.dynamodb, access);
 
   const machines = await ensureMachines(endpoints.states, access);
   const database = isBesideDatabase ? services.dynamodb : undefined;
@@ -133,6 +139,17 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   started.defer(() =>
     Promise.race([running.settled(), pause(patience, undefined, { ref: false })]),
   );
+  // Workflows and requests wait until the data has the current format.
+  if (tableFormat !== currentFormat && "MigrateData" in functions) {
+    const { from, to } = await migrateTable(
+      folder.path,
+      folderState,
+      invokeOrThrow(running.invoke),
+    );
+    if (from < to)
+      console.error(`suy-ton: migrated ${folder.path} from data format ${from} to ${to}`);
+  }
+  writeFolderMarker(folder.path, { format: currentFormat, completed: [] });
   runner.resolve(running);
 
   if (seal) {

@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "../../functions/manifest.ts";
+import { pendingMigrations } from "../../schemas/data-format.ts";
 import { accessFor } from "./access.ts";
 import { invokeOrThrow } from "./call-task.ts";
 import { keptClock } from "./clock.ts";
-import { takeDataFolder } from "./data-folder.ts";
+import { assertFolderUsable, takeDataFolder } from "./data-folder.ts";
 import { startDynamodb } from "./emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "./emulators/emulator.ts";
 import { startKms } from "./emulators/kms/start-kms.ts";
@@ -13,12 +14,13 @@ import { bundleOf } from "./functions/bundler.ts";
 import { functionRunner } from "./functions/function-runner.ts";
 import { keptSecret } from "./kept-file.ts";
 import { logFile } from "./log-file.ts";
+import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
+import { readTableFormat } from "./migrations/table-marker.ts";
 import { product } from "./product.ts";
 import { StartFailure } from "./reason-of.ts";
 import { openSealFolder, sealSettings } from "./seal-folder.ts";
 import { endpointVariables, type ServiceName, settingsOf } from "./settings.ts";
 import { tables } from "./tables.ts";
-import { mustBeWhole } from "./used-folder.ts";
 
 /** A host that can do one thing only: it has no gateway, and nothing that waits goes on in it. */
 type QuietHost = {
@@ -27,7 +29,10 @@ type QuietHost = {
 };
 
 const root = join(import.meta.dirname, "../..");
-const functions = { VerifyRecord: manifest.VerifyRecord };
+const functions = {
+  MigrateData: manifest.MigrateData,
+  VerifyRecord: manifest.VerifyRecord,
+};
 const nowhere = "http://127.0.0.1:9";
 const buckets = {
   dossiers: { name: product.buckets.dossiers, announce: [] },
@@ -42,15 +47,24 @@ export const startQuietHost = async (
   dataDir: string,
   outside: Readonly<Record<string, string | undefined>>,
 ): Promise<QuietHost> => {
+  assertFolderUsable(dataDir);
   if (!existsSync(join(dataDir, "secret.txt"))) {
     throw new StartFailure(`${dataDir} holds no data of this system: set DATA_DIR`);
   }
   await using started = new AsyncDisposableStack();
   const folder = takeDataFolder(dataDir);
   started.defer(folder.release);
-  mustBeWhole(folder.path, outside);
   const seal = openSealFolder(outside["SEAL_DIR"]);
   const access = accessFor(keptSecret(folder.path), functions);
+  const folderState = await prepareFolder(folder.path, access, outside);
+  // Verification needs the current format but must not upgrade anything, so it migrates a copy of the database.
+  const needsMigration = pendingMigrations(folderState).length > 0;
+  if (needsMigration && (outside[endpointVariables.dynamodb] ?? "") !== "") {
+    throw new StartFailure(
+      `the external table still has data format ${folderState.format}: start the host once to migrate it, then verify`,
+    );
+  }
+  const databaseCopy = needsMigration ? copyDatabase(folder.path, started) : undefined;
   const clock = keptClock(folder.path);
   started.defer(clock.stop);
 
@@ -64,11 +78,14 @@ export const startQuietHost = async (
     return service.url;
   };
   const endpoints = {
-    dynamodb: await starting("dynamodb", (own) => startDynamodb({ folder: own, access, tables })),
+    dynamodb: await starting("dynamodb", (own) =>
+      startDynamodb({ folder: databaseCopy ?? own, access, tables }),
+    ),
     s3: await starting("s3", (own) => startS3({ folder: own, clock, access, buckets })),
     kms: await starting("kms", (own) => startKms({ folder: own, access, signingKey: seal?.key })),
     ...{ states: nowhere, ses: nowhere },
   };
+  await readTableFormat(endpoints.dynamodb, access);
 
   const bundle = bundleOf(root, functions);
   started.defer(bundle.close);
@@ -80,11 +97,24 @@ export const startQuietHost = async (
   const log = logFile(join(folder.path, "logs", "verify.jsonl"), () => undefined);
   started.defer(log.flush);
   const runner = functionRunner({ functions, bundle, clock, envOf, log, keep: 1 });
+  if (needsMigration) await migrateTable(folder.path, folderState, invokeOrThrow(runner.invoke));
   const everything = started.move();
   return {
     verifyRecord: (payload) => invokeOrThrow(runner.invoke)("VerifyRecord", payload),
     close: () => everything.disposeAsync(),
   };
+};
+
+/** Copies the database into a scratch folder, which is removed with `cleanup` or by the next verification. */
+const copyDatabase = (folder: string, cleanup: AsyncDisposableStack): string => {
+  const copy = join(folder, "verify-scratch");
+  const remove = () => {
+    rmSync(copy, { recursive: true, force: true });
+  };
+  remove();
+  cleanup.defer(remove);
+  cpSync(join(folder, "dynamodb"), copy, { recursive: true });
+  return copy;
 };
 
 /** Asks a host that runs already, by Lambda's Invoke path. */

@@ -169,7 +169,7 @@ describe("a function", () => {
       .filter(({ type }) => type === "AWS::Lambda::Function")
       .map(({ properties }) => JSON.stringify(properties["Role"]));
     expect(new Set(roles).size).toBe(roles.length);
-    expect(roles.length).toBeGreaterThan(specs.length);
+    expect(roles).toHaveLength(specs.length);
   });
 });
 

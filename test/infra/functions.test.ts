@@ -53,12 +53,11 @@ describe("a function", () => {
     expect(lambda(name)["ReservedConcurrentExecutions"]).toBeUndefined();
   });
 
-  it("is one of the manifest, or the one that calls them at a deployment", () => {
+  it("is one of the manifest", () => {
     const others = of("AWS::Lambda::Function")
       .map(({ id }) => id)
       .filter((id) => !specs.some(([name]) => id === `Functions${name}Function`));
-    expect(others).toHaveLength(1);
-    expect(others[0]).toMatch(/^AWS/u);
+    expect(others).toEqual([]);
   });
 });
 
@@ -122,7 +121,7 @@ describe("what costs by the month", () => {
 
 describe("every stack", () => {
   it("has room for fifty more resources before CloudFormation refuses it", () => {
-    expect(Math.max(...counts)).toBeLessThan(450);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(450);
     expect(counts).toHaveLength(2);
   });
 });

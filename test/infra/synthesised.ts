@@ -11,6 +11,7 @@ export type Resource = {
   readonly id: string;
   readonly type: string;
   readonly properties: Readonly<Record<string, unknown>>;
+  readonly dependsOn: readonly string[];
   readonly keptOnDeletion: boolean;
   /** Kept even when it was made by a deployment that then failed. */
   readonly leftByFailure: boolean;
@@ -20,7 +21,12 @@ type Template = {
   readonly Resources: Readonly<
     Record<
       string,
-      { Type: string; Properties?: Readonly<Record<string, unknown>>; DeletionPolicy?: string }
+      {
+        Type: string;
+        Properties?: Readonly<Record<string, unknown>>;
+        DeletionPolicy?: string;
+        DependsOn?: readonly string[];
+      }
     >
   >;
   readonly Outputs: Readonly<Record<string, { Value: unknown }>>;
@@ -71,13 +77,16 @@ export const synthesised = ({ settings, stands, prepare }: Options = {}) => {
 };
 
 const resourcesOf = ({ Resources }: Template): Resource[] =>
-  Object.entries(Resources).map(([id, { Type, Properties = {}, DeletionPolicy }]) => ({
-    id: nameOf(id),
-    type: Type,
-    properties: Properties,
-    leftByFailure: DeletionPolicy === "Retain",
-    keptOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
-  }));
+  Object.entries(Resources).map(
+    ([id, { Type, Properties = {}, DeletionPolicy, DependsOn = [] }]) => ({
+      id: nameOf(id),
+      type: Type,
+      properties: Properties,
+      dependsOn: DependsOn.map(nameOf),
+      leftByFailure: DeletionPolicy === "Retain",
+      keptOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
+    }),
+  );
 
 /** A logical id without the digits that CDK adds to it. */
 const nameOf = (id: string) => id.replace(/[0-9A-F]{8}$/u, "");

@@ -99,7 +99,7 @@ it("a backup that is broken, cut off or of a newer version changes nothing, nor 
   await refused("add the word replace");
   const contents = join(copy, "contents.json");
   const listed = readFileSync(contents, "utf8");
-  writeFileSync(contents, listed.replace('"format":1', '"format":2'));
+  writeFileSync(contents, listed.replace(/"format":\d+/u, '"format":99'));
   await refused("newer version", "replace");
   writeFileSync(contents, listed);
   const tables = join(copy, "dynamodb/tables.sqlite");

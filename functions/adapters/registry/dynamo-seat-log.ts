@@ -80,7 +80,7 @@ export const writeLogged = async (
 };
 
 /** What the log of a system begins with that had seats before it had a log. */
-const beginning = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
+export const beginning = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
   const roles = await Promise.all(
     seatRules.deciding.map((role) => table.all(PersonRole, listOfRole(role))),
   );

@@ -57,9 +57,15 @@ export const loadingInto = (table: WorkTable, clock: Clock): Registry["load"] =>
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await seatLogEnd(table);
     const file = await asChangedSince(table, loaded, dayOf(clock.now()));
-    const otherwise = await relisted(table);
-    const years = otherwise.length > 0 ? reportedYears(clock) : [];
-    const writes = [...(await notKept(table, file)), ...(await awardsAnew(table, file, years))];
+    const isOutdated = (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayout;
+    const otherwise = isOutdated ? await relisted(table) : [];
+    const years = isOutdated ? reportedYears(clock) : [];
+    const writes = [
+      ...(await notKept(table, file)),
+      ...(await awardsAnew(table, file, years)),
+      // Last, so that an interrupted load rebuilds the indexes and sums again.
+      ...(isOutdated ? [{ put: { ...keys.registryLayout(), layout: registryLayout } }] : []),
+    ];
     const event = await loadingOf(table, file, clock.now());
     if (event) await writeLogged(table, () => Promise.resolve({ event, writes: [] }));
     // Its first event brings another, with which the log begins.
@@ -118,8 +124,6 @@ const Layout = z.object({ layout: z.int() });
 
 /** Once for each way in which the store keeps the registry: the rows that lay otherwise before. */
 const relisted = async (table: WorkTable): Promise<Write[]> => {
-  const known = await table.get(Layout, keys.registryLayout());
-  if (known?.layout === registryLayout) return [];
   const alliances = await table.all(Organisation, {
     ...{ index: "byQueue", partition: lists.queueOfAlliances() },
   });
@@ -158,7 +162,6 @@ const relisted = async (table: WorkTable): Promise<Write[]> => {
       ]),
     ...(await nominationsAnew(table)),
     ...(await grantsAnew(table)),
-    { put: { ...keys.registryLayout(), layout: registryLayout } },
   ];
 };
 

@@ -12,6 +12,7 @@ import {
   registry,
   webSessions,
 } from "../../adapters/real-world.ts";
+import { deploymentStep } from "../../frame/deployment-step.ts";
 import { given } from "../../frame/given.ts";
 import { after, dayOf, inForce } from "../../frame/pure/dates.ts";
 import { step } from "../../frame/step.ts";
@@ -81,9 +82,11 @@ const mailWayIn = async (world: Needed, person: Person): Promise<void> => {
   );
 };
 
-export const handler = step({
-  name: "load-registry",
-  input: Loading,
-  output: RegistryLoaded,
-  run: given({ clock, digester, mailer, publicUrl, random, registry, webSessions }, loadRegistry),
-});
+export const handler = deploymentStep(
+  step({
+    name: "load-registry",
+    input: Loading,
+    output: RegistryLoaded,
+    run: given({ clock, digester, mailer, publicUrl, random, registry, webSessions }, loadRegistry),
+  }),
+);

@@ -3,11 +3,19 @@ import { createReadStream, readdirSync, statSync, writeFileSync } from "node:fs"
 import { join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
 import * as z from "zod";
+import { currentFormat } from "../../../schemas/data-format.ts";
 import { readKept } from "../kept-file.ts";
+import { readFolderMarker } from "../migrations/folder-marker.ts";
 import { StartFailure } from "../reason-of.ts";
 
-/** How backups are made now. A program that knows only earlier ones restores none of these. */
-const format = 1;
+/**
+ * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read.
+ * Backups of unmigrated data say 1, which is the only value that the release of data format 2 accepts.
+ */
+const backupFormat = (folder: string): number => {
+  const format = readFolderMarker(folder)?.format ?? 1;
+  return format <= 2 ? 1 : format;
+};
 
 /** What a backup says of itself: every file in it, so that a broken one is told from a whole one. */
 const Contents = z.object({
@@ -36,7 +44,7 @@ const described = async (folder: string, path: string): Promise<Contents["files"
 export const writeContents = async (folder: string, madeAt: string): Promise<number> => {
   const files: Contents["files"] = [];
   for (const path of filesBelow(folder)) files.push(await described(folder, path));
-  writeFileSync(listIn(folder), JSON.stringify({ format, madeAt, files }));
+  writeFileSync(listIn(folder), JSON.stringify({ format: backupFormat(folder), madeAt, files }));
   return files.length;
 };
 
@@ -44,8 +52,10 @@ export const writeContents = async (folder: string, madeAt: string): Promise<num
 export const wholeContents = async (folder: string): Promise<Contents> => {
   const text = readKept(listIn(folder));
   if (text === undefined) throw new StartFailure(`${folder} is no backup, or one that was cut off`);
+  // The marker, if there is one, also names the version that wrote the data.
+  readFolderMarker(folder);
   const given = z.object({ format: z.int() }).safeParse(parsed(text));
-  if (given.data && given.data.format > format) {
+  if (given.data && given.data.format > currentFormat) {
     throw new StartFailure(
       `${folder} was made by a newer version of this program: update it, then restore`,
     );

@@ -1,15 +1,18 @@
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
+import { assertFolderUsable } from "../data-folder.ts";
 import { StartFailure } from "../reason-of.ts";
 import { endpointVariables } from "../settings.ts";
+import { assertWritable } from "../writable-folder.ts";
 import { filesBelow, writeContents } from "./contents.ts";
 
 /** What is written all the time; executions, records and the list of files belong to one moment. */
 const databases = ["states/states.sqlite", "dynamodb/tables.sqlite", "s3/index.sqlite"];
 
 /** What belongs to the process alone, or is no record. */
-const left = /^(?:logs|s3\/staging)\/|^host\.|\/host\.pid$|\.sqlite(?:-[\w-]+)?$|\.draft$/u;
+const left =
+  /^(?:logs|s3\/staging|verify-scratch)\/|^host\.|\/host\.pid$|\.sqlite(?:-[\w-]+)?$|\.draft$/u;
 
 /**
  * Copies everything of this system into a new folder, while it runs or not: tables, files, keys, executions
@@ -20,6 +23,7 @@ export const makeBackup = async (
   into: string,
   outside: Readonly<Record<string, string | undefined>>,
 ): Promise<number> => {
+  assertFolderUsable(dataDir);
   if (!existsSync(join(dataDir, "secret.txt")))
     throw new StartFailure(`${dataDir} holds no data of this system: set DATA_DIR`);
   const elsewhere = Object.values(endpointVariables).filter((name) => (outside[name] ?? "") !== "");
@@ -31,6 +35,7 @@ export const makeBackup = async (
   const isInside = `${resolve(into)}/`.startsWith(`${resolve(dataDir)}/`);
   if (isInside || (existsSync(into) && readdirSync(into).length > 0))
     throw new StartFailure(`${into} is not an empty folder outside ${dataDir}: name a new one`);
+  assertWritable(into, "name another folder");
   mkdirSync(into, { recursive: true });
   chmodSync(into, 0o700);
   await copyDatabases(dataDir, into);

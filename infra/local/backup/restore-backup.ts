@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } 
 import { dirname, join, resolve } from "node:path";
 import { takeDataFolder } from "../data-folder.ts";
 import { StartFailure } from "../reason-of.ts";
+import { assertDataFolderWritable, assertWritable } from "../writable-folder.ts";
 import { wholeContents } from "./contents.ts";
 
 /** Whoever gives it means that what is there shall make room. */
@@ -21,23 +22,26 @@ export const restoreBackup = async (
 ): Promise<Restored> => {
   const { files, madeAt } = await wholeContents(from);
   const path = resolve(dataDir);
+  assertDataFolderWritable(path);
+  // The backup is assembled beside the data folder and then renamed.
+  assertWritable(dirname(path), "set DATA_DIR");
   const isUsed = existsSync(path) && readdirSync(path).length > 0;
   if (isUsed && word !== wordToReplace) {
     throw new StartFailure(
       `${dataDir} holds data: to put the backup in its place, add the word ${wordToReplace}; what is there is kept beside it`,
     );
   }
-  const draft = `${path}.restoring`;
-  rmSync(draft, { recursive: true, force: true });
-  for (const { path: file } of files) {
-    mkdirSync(dirname(join(draft, file)), { recursive: true, mode: 0o700 });
-    copyFileSync(join(from, file), join(draft, file));
-  }
-  // Empty before the first paper, and missed by the host if it were not there.
-  mkdirSync(join(draft, "s3/objects"), { recursive: true, mode: 0o700 });
   // Refused while a host runs there.
   const folder = takeDataFolder(path);
   try {
+    const draft = `${path}.restoring`;
+    rmSync(draft, { recursive: true, force: true });
+    for (const { path: file } of files) {
+      mkdirSync(dirname(join(draft, file)), { recursive: true, mode: 0o700 });
+      copyFileSync(join(from, file), join(draft, file));
+    }
+    // Empty before the first paper, and missed by the host if it were not there.
+    mkdirSync(join(draft, "s3/objects"), { recursive: true, mode: 0o700 });
     const before = isUsed ? `${path}.before-${stamp(new Date())}` : undefined;
     if (before === undefined) rmSync(path, { recursive: true });
     else renameSync(path, before);

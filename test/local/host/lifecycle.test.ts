@@ -251,14 +251,14 @@ describe("what it cannot start with", () => {
     await expect(startQuietHost(folder.path, {})).rejects.toThrow("(kms/stamps.key.json)");
   });
 
-  it("a data folder of the first versions, whose votes nobody can prove", async () => {
+  it("a data folder that has lost all three signing keys, which it does not replace", async () => {
     await using folder = await aFolder();
     await (await aHost({ dataDir: folder.path })).close();
     await writeFile(join(folder.path, "loaded-schemas.txt"), "a digest");
     for (const key of ["stamps", "access", "checkpoints"])
       await rm(join(folder.path, `kms/${key}.key.json`));
     const [code, message] = await refusalOf({ DATA_DIR: folder.path });
-    expect([code, message]).toEqual([1, expect.stringContaining("made by a much older version")]);
+    expect([code, message]).toEqual([1, expect.stringContaining("has lost the keys")]);
     expect(await readdir(join(folder.path, "kms"))).toEqual(["ballots.key.json"]);
   });
 

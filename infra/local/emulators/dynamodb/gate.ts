@@ -85,7 +85,7 @@ const Batch = z.object({ RequestItems: z.record(z.string(), z.unknown()) });
 const Writes = z.array(z.record(z.string(), z.unknown()));
 const Transaction = z.object({ TransactItems: z.array(z.record(z.string(), OnTable)) });
 
-const singles = ["GetItem", "Query", "PutItem", "UpdateItem", "DeleteItem"] as const;
+const singles = ["GetItem", "Query", "Scan", "PutItem", "UpdateItem", "DeleteItem"] as const;
 const actionOfItem = new Map<string, TableAction>([
   ["Get", "GetItem"],
   ["Put", "PutItem"],

@@ -35,6 +35,7 @@ export const BatchGetCommand = /* @__PURE__ */ commandOf("BatchGetItem");
 export const GetCommand = /* @__PURE__ */ commandOf("GetItem");
 export const PutCommand = /* @__PURE__ */ commandOf("PutItem");
 export const QueryCommand = /* @__PURE__ */ commandOf("Query");
+export const ScanCommand = /* @__PURE__ */ commandOf("Scan");
 export const TransactWriteCommand = /* @__PURE__ */ commandOf("TransactWriteItems");
 export const UpdateCommand = /* @__PURE__ */ commandOf("UpdateItem");
 

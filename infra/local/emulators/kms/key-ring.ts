@@ -34,7 +34,7 @@ type EllipticName = (typeof ellipticNames)[number];
 /** The file of a key. */
 const fileOf = (alias: Key["alias"]) => `${alias}.key.json`;
 
-/** The files of the keys that stamp and seal. The first versions did neither, and have none of them. */
+/** The files of the P-256 signing keys, which data format 1 did not have. */
 export const stampFiles: readonly string[] = ellipticNames.map(fileOf);
 
 /** The files that a folder has from its first start on; the signing key comes when it is needed. */
@@ -93,6 +93,11 @@ export const keyRing = async (folder: string, given?: KeyObject): Promise<KeyRin
     return found;
   };
   return { wrapping, named: keyNamed };
+};
+
+/** Creates the key files that a folder lacks. Existing ones stay as they are. */
+export const createMissingKeys = async (folder: string): Promise<void> => {
+  await keyRing(folder);
 };
 
 /** The ARN of a key, as answers spell it. */

@@ -1,0 +1,77 @@
+import * as z from "zod";
+import { Unavailable } from "./pure/errors.ts";
+
+const CustomResourceEvent = z.object({
+  RequestType: z.enum(["Create", "Update", "Delete"]),
+  /** A presigned S3 URL. */
+  ResponseURL: z.url({ protocol: /^https$/u, hostname: /\.amazonaws\.com$/u }),
+  StackId: z.string(),
+  RequestId: z.string(),
+  LogicalResourceId: z.string(),
+  ResourceProperties: z.object({
+    /** The step's input as JSON, because CloudFormation turns numbers and booleans into strings. */
+    Input: z.string(),
+    /** Replaces `Input` when the resource is created. */
+    InputOnCreate: z.string().optional(),
+  }),
+});
+type CustomResourceEvent = z.infer<typeof CustomResourceEvent>;
+
+type Outcome =
+  | { readonly Status: "SUCCESS"; readonly Data?: { readonly Result: string } }
+  | { readonly Status: "FAILED"; readonly Reason: string };
+
+/** CloudFormation accepts a response of at most 4,096 bytes. */
+const maxReasonLength = 800;
+
+/**
+ * Lets a step also serve as a CloudFormation custom resource. An error of the step fails the deployment, with
+ * its message as the reason. Any other event goes to the step unchanged.
+ */
+export const deploymentStep =
+  <Context>(
+    step: (event: unknown, context: Context) => Promise<unknown>,
+    send: (url: string, init: RequestInit) => Promise<Response> = (url, init) => fetch(url, init),
+  ) =>
+  async (event: unknown, context: Context): Promise<unknown> => {
+    const request = CustomResourceEvent.safeParse(event).data;
+    if (!request) return step(event, context);
+    const outcome = await outcomeOf(request, (input) => step(input, context));
+    const { ResponseURL, StackId, RequestId, LogicalResourceId } = request;
+    const body = JSON.stringify({
+      ...outcome,
+      StackId,
+      RequestId,
+      LogicalResourceId,
+      PhysicalResourceId: LogicalResourceId,
+    });
+    // Sent as bytes: for a string, fetch adds a content type, which the URL's signature does not cover.
+    const response = await send(ResponseURL, {
+      method: "PUT",
+      body: new TextEncoder().encode(body),
+    });
+    // CloudFormation invokes asynchronously, so Lambda retries after this error, as it does after a timeout.
+    if (!response.ok) throw new Unavailable(`CloudFormation response: status ${response.status}`);
+    return outcome;
+  };
+
+const outcomeOf = async (
+  { RequestType, ResourceProperties }: CustomResourceEvent,
+  run: (input: unknown) => Promise<unknown>,
+): Promise<Outcome> => {
+  // Stored data outlives the stack.
+  if (RequestType === "Delete") return { Status: "SUCCESS" };
+  const { Input, InputOnCreate = Input } = ResourceProperties;
+  try {
+    const output = await run(JSON.parse(RequestType === "Create" ? InputOnCreate : Input));
+    return {
+      Status: "SUCCESS",
+      Data: { Result: JSON.stringify(output) },
+    };
+  } catch (error) {
+    return {
+      Status: "FAILED",
+      Reason: String(error).slice(0, maxReasonLength),
+    };
+  }
+};

@@ -1,0 +1,59 @@
+import {
+  currentFormat,
+  type FormatMarker,
+  MigrateDataInput,
+  MigrateDataOutput,
+  newerFormatMessage,
+  pendingMigrations,
+} from "../../schemas/data-format.ts";
+import { dataFormat } from "../adapters/real-world.ts";
+import { deploymentStep } from "../frame/deployment-step.ts";
+import { given } from "../frame/given.ts";
+import { IllegalMove } from "../frame/pure/errors.ts";
+import { step } from "../frame/step.ts";
+import type { World } from "../world.ts";
+
+/** Brings the work table to the current format. After an interruption it resumes at the unfinished migration. */
+export const migrateData =
+  ({ dataFormat: store }: Pick<World, "dataFormat">) =>
+  async ({ version, firstUpgrade }: MigrateDataInput): Promise<MigrateDataOutput> => {
+    const stored = await store.readMarker();
+    if (stored && stored.format > currentFormat) {
+      throw new IllegalMove(newerFormatMessage("The table", stored));
+    }
+    let marker: FormatMarker = {
+      format: stored?.format ?? (await store.detectFormat()) ?? currentFormat,
+      writtenBy: version,
+      completed: stored?.completed ?? [],
+    };
+    const pending = pendingMigrations(marker).filter((one) => one.scope === "table");
+    // The migrations change the evidence that `detectFormat` relies on, so its result is stored first.
+    if (!stored && pending.length > 0) await store.writeMarker(marker);
+    for (const { name } of pending) {
+      await store.migrate(name, { firstUpgrade });
+      marker = {
+        ...marker,
+        completed: [...marker.completed, name],
+      };
+      await store.writeMarker(marker);
+    }
+    await store.writeMarker({
+      format: currentFormat,
+      writtenBy: version,
+      completed: [],
+    });
+    return {
+      from: marker.format,
+      to: currentFormat,
+      applied: pending.map(({ name }) => name),
+    };
+  };
+
+export const handler = deploymentStep(
+  step({
+    name: "migrate-data",
+    input: MigrateDataInput,
+    output: MigrateDataOutput,
+    run: given({ dataFormat }, migrateData),
+  }),
+);

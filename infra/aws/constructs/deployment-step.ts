@@ -1,0 +1,38 @@
+import { CustomResource, Duration } from "aws-cdk-lib";
+import type { IFunction } from "aws-cdk-lib/aws-lambda";
+import { Construct } from "constructs";
+
+type DeploymentStepProps = {
+  /** A function whose handler is wrapped in `deploymentStep`. */
+  readonly handler: IFunction;
+  readonly input: object;
+  /** Replaces `input` in the deployment that first contains this step. */
+  readonly inputOnCreate?: object;
+  /** Runs the step again when this changes, even if the input does not. */
+  readonly revision: string;
+};
+
+/**
+ * Invokes a function during a deployment, and fails the deployment if the function throws. `AwsCustomResource`
+ * cannot do that, because Lambda's Invoke API reports a function error with status 200.
+ */
+export class DeploymentStep extends Construct {
+  /** The function's output, as JSON. */
+  readonly result: string;
+
+  constructor(scope: Construct, id: string, props: DeploymentStepProps) {
+    super(scope, id);
+    const { handler, input, inputOnCreate, revision } = props;
+    const resource = new CustomResource(this, "Run", {
+      serviceToken: handler.functionArn,
+      // Covers Lambda's three attempts. A function that never responds fails the deployment after this.
+      serviceTimeout: Duration.minutes(50),
+      properties: {
+        Input: JSON.stringify(input),
+        ...(inputOnCreate && { InputOnCreate: JSON.stringify(inputOnCreate) }),
+        Revision: revision,
+      },
+    });
+    this.result = resource.getAttString("Result");
+  }
+}

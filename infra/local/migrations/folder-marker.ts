@@ -1,0 +1,42 @@
+import { join } from "node:path";
+import { currentFormat, FormatMarker, newerFormatMessage } from "../../../schemas/data-format.ts";
+import { productVersion } from "../../product-version.ts";
+import { readKept, writeKept } from "../kept-file.ts";
+import { StartFailure } from "../reason-of.ts";
+
+const markerPath = (folder: string) => join(folder, "format.json");
+
+/** The format marker of a data folder or backup; formats 1 and 2 have none. Refuses a newer format. */
+export const readFolderMarker = (folder: string): FormatMarker | undefined => {
+  const text = readKept(markerPath(folder));
+  if (text === undefined) return undefined;
+  const marker = parseMarker(text);
+  if (!marker) {
+    throw new StartFailure(
+      `${markerPath(folder)} is corrupt: put it back from a backup, because it states the format of the data`,
+    );
+  }
+  if (marker.format > currentFormat) throw new StartFailure(newerFormatMessage(folder, marker));
+  return marker;
+};
+
+const parseMarker = (text: string): FormatMarker | undefined => {
+  try {
+    return FormatMarker.parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+};
+
+export const writeFolderMarker = (
+  folder: string,
+  { format, completed }: Pick<FormatMarker, "completed" | "format">,
+): void => {
+  const marker: FormatMarker = {
+    format,
+    writtenBy: productVersion,
+    completed,
+  };
+  const text = `${JSON.stringify(marker)}\n`;
+  if (readKept(markerPath(folder)) !== text) writeKept(markerPath(folder), text);
+};

@@ -1,0 +1,40 @@
+import * as z from "zod";
+import {
+  currentFormat,
+  formatMarkerKey,
+  newerFormatMessage,
+} from "../../../schemas/data-format.ts";
+import type { Access } from "../access.ts";
+import { awsCall } from "../aws-call.ts";
+import { product } from "../product.ts";
+import { StartFailure } from "../reason-of.ts";
+
+const MarkerItem = z.object({
+  format: z.object({ N: z.coerce.number() }),
+  writtenBy: z.object({ S: z.string() }),
+});
+
+/**
+ * The format that the work table states, if any. Refuses a newer one: an external table can be newer than the
+ * data folder.
+ */
+export const readTableFormat = async (url: string, access: Access): Promise<number | undefined> => {
+  const call = awsCall({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
+  const { Item } = await call("GetItem", {
+    TableName: product.tables.work,
+    ConsistentRead: true,
+    Key: {
+      PK: { S: formatMarkerKey.PK },
+      SK: { S: formatMarkerKey.SK },
+    },
+  });
+  if (Item === undefined) return undefined;
+  const { format, writtenBy } = MarkerItem.parse(Item);
+  if (format.N <= currentFormat) return format.N;
+  throw new StartFailure(
+    newerFormatMessage(`the table ${product.tables.work}`, {
+      format: format.N,
+      writtenBy: writtenBy.S,
+    }),
+  );
+};

@@ -1,0 +1,84 @@
+import * as z from "zod";
+
+/** The format of stored data that this release writes. */
+export const currentFormat = 3;
+
+/**
+ * Every migration, oldest first. Append only: stored markers refer to these names. `to` is the format that a
+ * migration helps to reach. Each one must be idempotent, because an interrupted migration runs again.
+ *
+ * Format 3 adds only optional fields and the format marker itself, so it needs no entry.
+ */
+export const migrations = [
+  // KMS keys are infrastructure: CloudFormation creates them on AWS, the host in a data folder.
+  { name: "create-signing-keys", to: 2, scope: "keys" },
+  { name: "sign-links", to: 2, scope: "table" },
+  { name: "index-registry", to: 2, scope: "table" },
+  { name: "begin-seat-log", to: 2, scope: "table" },
+  { name: "index-nominations", to: 2, scope: "table" },
+  { name: "index-events", to: 2, scope: "table" },
+  { name: "index-sessions", to: 2, scope: "table" },
+  { name: "sum-stages", to: 2, scope: "table" },
+  { name: "mark-issued-awards", to: 2, scope: "table" },
+] as const;
+
+type Migration = (typeof migrations)[number];
+
+export type TableMigrationName = Extract<Migration, { scope: "table" }>["name"];
+
+/**
+ * States the format of a data folder (`format.json`) or of the work table (one row). Every release must be able
+ * to read `format` and `writtenBy` of every later one.
+ */
+export const FormatMarker = z.object({
+  format: z.int().positive(),
+  /** Package version of the release that wrote the marker. */
+  writtenBy: z.string(),
+  /** Migrations that have finished while `format` still names the old format. */
+  completed: z.array(z.string()).default([]),
+});
+export type FormatMarker = z.infer<typeof FormatMarker>;
+
+/** Key of the marker in the work table. */
+export const formatMarkerKey = {
+  PK: "DATA-FORMAT",
+  SK: "DATA-FORMAT",
+} as const;
+
+/** Key of a row that every table of format 2 has, and no table of format 1. */
+export const registryLayoutKey = {
+  PK: "REGISTRY-LAYOUT",
+  SK: "REGISTRY-LAYOUT",
+} as const;
+
+/** The migrations that data with this marker still needs, in order. */
+export const pendingMigrations = ({
+  format,
+  completed,
+}: Pick<FormatMarker, "completed" | "format">): readonly Migration[] =>
+  migrations.filter(({ name, to }) => to > format && !completed.includes(name));
+
+/** The refusal of data that a later release wrote. `subject` names the folder, backup or table. */
+export const newerFormatMessage = (
+  subject: string,
+  { format, writtenBy }: Pick<FormatMarker, "format" | "writtenBy">,
+): string =>
+  `${subject} was written by a newer version (suy-ton ${writtenBy}, data format ${format}; this one reads up to format ${currentFormat}) and was not changed: install suy-ton ${writtenBy} or later`;
+
+export const MigrateDataInput = z.object({
+  /** Package version to record in the marker. */
+  version: z.string().min(1),
+  /**
+   * Whether something outside the table confirms that this is the first upgrade. Only then are unsigned links
+   * signed. Otherwise, write access to the table would be enough to forge a link and have it signed.
+   */
+  firstUpgrade: z.boolean(),
+});
+export type MigrateDataInput = z.infer<typeof MigrateDataInput>;
+
+export const MigrateDataOutput = z.object({
+  from: z.int().positive(),
+  to: z.int().positive(),
+  applied: z.array(z.string()),
+});
+export type MigrateDataOutput = z.infer<typeof MigrateDataOutput>;

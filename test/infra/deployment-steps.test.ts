@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { MigrateDataInput } from "../../schemas/data-format.ts";
+import { inWords, synthesised } from "./synthesised.ts";
+
+const { resources } = synthesised();
+const resource = (id: string) => resources.find((one) => one.id === id)!;
+
+it.each([
+  ["Migration", "MigrateData"],
+  ["Registry", "LoadRegistry"],
+])("lets the function itself report the outcome of %s to CloudFormation", (step, name) => {
+  expect(inWords(resource(`${step}Run`).properties["ServiceToken"])).toBe(
+    `<Functions${name}Function>`,
+  );
+});
+
+it("migrates after all functions are updated, and before the registry is loaded", () => {
+  const functions = resources.filter(
+    ({ id, type }) => type === "AWS::Lambda::Function" && id.startsWith("Functions"),
+  );
+  expect(resource("MigrationRun").dependsOn).toEqual(
+    expect.arrayContaining(functions.map(({ id }) => id)),
+  );
+  expect(resource("RegistryRun").dependsOn).toContain("MigrationRun");
+});
+
+it("lets only the first migration of a stack sign old links", () => {
+  const input = (name: string) =>
+    MigrateDataInput.parse(JSON.parse(String(resource("MigrationRun").properties[name])));
+  expect([input("InputOnCreate").firstUpgrade, input("Input").firstUpgrade]).toEqual([true, false]);
+});

@@ -1,0 +1,222 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { cast } from "../../../infra/local/demo/cast.ts";
+import { reviewByLink } from "../../../infra/local/demo/reviews.ts";
+import { signByLink } from "../../../infra/local/demo/sign.ts";
+import { loadBase } from "../../../infra/local/demo/start-demo.ts";
+import { signedIn, visitor } from "../../../infra/local/demo/visitor.ts";
+import { castByLink } from "../../../infra/local/demo/vote.ts";
+import { type Host, startHost } from "../../../infra/local/host.ts";
+import { currentFormat, formatMarkerKey } from "../../../schemas/data-format.ts";
+import { VerifyRecordOutput } from "../../../schemas/verification.ts";
+import { type FixtureName, markerIn, oldFolder, type Row, rowsIn } from "./old-folder.ts";
+
+/** Opens a fixture as a production start does: the demonstration's registry file would hide missing migrations. */
+const upgrade = async (name: FixtureName) => {
+  const folder = await oldFolder(name);
+  const before = rowsIn(folder.data);
+  const ballotsBefore = rowsIn(folder.data, "ballots");
+  const host = await startHost({ dataDir: folder.data, port: 0, outside: {}, keep: 100 });
+  const after = rowsIn(folder.data);
+  await loadBase(host);
+  return {
+    folder,
+    host,
+    before,
+    ballotsBefore,
+    after,
+  };
+};
+
+const apiOf = async ({ url }: Host, email: string) => {
+  const body = JSON.stringify({ email });
+  const signIn = await fetch(`${url}/_local/sign-in`, { method: "POST", body });
+  const cookie = signIn.headers
+    .getSetCookie()
+    .map((one) => one.split(";")[0])
+    .join("; ");
+  return async (path: string) => {
+    const response = await fetch(`${url}/api/v1/${path}`, { headers: { cookie } });
+    return (await response.json()) as Record<string, unknown>;
+  };
+};
+
+/** What verification finds wrong with every record of a folder. */
+const differencesIn = async (host: Host) => {
+  const records = rowsIn(host.folder).filter(
+    ({ PK, SK }) => ["NOMINATION", "SESSION", "DECISION"].includes(SK) && PK.startsWith(`${SK}#`),
+  );
+  const differences: string[] = [];
+  for (const asked of ["seats", ...records.map(({ id }) => String(id))]) {
+    const output = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
+    const found =
+      "checks" in output ? output.checks.flatMap((one) => one.differences) : [output.outcome];
+    differences.push(...found.map((one) => `${asked}: ${one}`));
+  }
+  return differences;
+};
+
+const withoutIndexKeys = (row: Row) =>
+  Object.fromEntries(Object.entries(row).filter(([name]) => !/^[a-z]+[PS]K$/u.test(name)));
+
+describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-open-vote"])(
+  "%s",
+  (name) => {
+    let upgraded: Awaited<ReturnType<typeof upgrade>>;
+    beforeAll(async () => {
+      upgraded = await upgrade(name);
+    });
+    afterAll(async () => {
+      await upgraded.host.close();
+      await upgraded.folder[Symbol.asyncDispose]();
+    });
+    const linksOf = (purpose: string) =>
+      Object.keys(upgraded.folder.facts().links).filter((path) => path.startsWith(`/${purpose}/`));
+
+    it("states the current format in the folder and in the table", () => {
+      const marker = {
+        format: currentFormat,
+        writtenBy: expect.stringMatching(/^\d+\.\d+\.\d+/u) as string,
+      };
+      expect(markerIn(upgraded.folder.data)).toMatchObject(marker);
+      expect(upgraded.after.find(({ PK }) => PK === formatMarkerKey.PK)).toMatchObject(marker);
+    });
+
+    it("keeps every row and every ballot", () => {
+      const { before, after, ballotsBefore, folder } = upgraded;
+      for (const row of before.filter(({ ttl }) => ttl === undefined)) {
+        const migrated = after.find(({ PK, SK }) => PK === row.PK && SK === row.SK);
+        expect(migrated).toMatchObject(withoutIndexKeys(row));
+      }
+      expect(rowsIn(folder.data, "ballots")).toEqual(ballotsBefore);
+    });
+
+    it("finds every person by address, with their seats", async () => {
+      const { before, after, host } = upgraded;
+      const seats = before.filter(({ PK }) => PK.startsWith("SEAT#"));
+      expect(seats).toHaveLength(31);
+      for (const { personId, role, organisationId, from } of seats) {
+        const row = after.find(
+          ({ PK, SK }) => PK === `PERSON#${String(personId)}` && SK === "SEATS",
+        );
+        expect(Object.values(row ?? {})).toContainEqual({ personId, role, organisationId, from });
+      }
+      for (const { email } of before.filter(({ SK }) => SK === "PERSON")) {
+        await expect(signedIn(host.url, String(email))).resolves.toBeDefined();
+      }
+    });
+
+    it("verifies every record", async () => {
+      expect(await differencesIn(upgraded.host)).toEqual([]);
+    });
+
+    if (name === "format-1-played") {
+      it("has the derived rows that format 1 lacked", () => {
+        const { after } = upgraded;
+        const awards = after.filter(({ SK }) => SK.startsWith("AWARD#"));
+        expect(awards.map(({ award, decidedHere }) => [award, decidedHere]).sort()).toEqual([
+          ["FLAG_VCA", true],
+          ["FLAG_VCA", true],
+          ["FLAG_VCA", true],
+          ["MERIT_BCH", undefined],
+        ]);
+        const answered = after.filter(({ SK, answer }) => SK.startsWith("STAGE#") && answer);
+        const counted = after
+          .filter(({ PK }) => PK === "STAGE-SUMS")
+          .flatMap((sum) => [sum["advanced"], sum["returned"], sum["rejected"], sum["not-chosen"]])
+          .reduce<number>((total, count) => total + Number(count ?? 0), 0);
+        expect(counted).toBe(answered.length);
+        const submissions = after.filter(
+          ({ SK, kind }) => SK.startsWith("EVENT#") && kind === "submitted",
+        );
+        expect(new Set(submissions.map(({ placePK }) => String(placePK).slice(0, 12)))).toEqual(
+          new Set(["CHANGES#2022"]),
+        );
+      });
+      return;
+    }
+
+    it("answers through the API what its release answered", async () => {
+      const { nominations, sessions, decisions } = upgraded.folder.facts();
+      const get = await apiOf(upgraded.host, cast.desk);
+      const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
+      expect(submitted.length).toBeGreaterThan(7);
+      for (const [id, facts] of submitted)
+        expect(await get(`nominations/${id}`)).toMatchObject(facts);
+      for (const [id, facts] of Object.entries(sessions)) {
+        expect(await get(`sessions/${id}`)).toMatchObject(facts);
+      }
+      expect(await get("decisions/1/2022")).toMatchObject({
+        ...decisions["1/2022"]?.[1],
+        proof: "confirmed",
+      });
+    });
+
+    it("lists the open vote and its nominees where the desk looks for them", () => {
+      const { after, folder } = upgraded;
+      const opened = after.filter(({ SK }) => SK.startsWith("OPENED#"));
+      expect(opened.map(({ sessionIds }) => sessionIds)).toEqual([
+        Object.keys(folder.facts().sessions),
+      ]);
+      const waiting = after.filter(({ queuePK }) => String(queuePK).includes("#cluster-vote"));
+      expect(waiting).toHaveLength(
+        (Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length,
+      );
+      for (const { queuePK, holderPK, clusterId } of waiting) {
+        expect(queuePK).toBe(`QUEUE#co-thi-dua-2022#cluster-vote#${String(clusterId)}`);
+        expect(holderPK).toMatch(/#VOTES$/u);
+      }
+    });
+
+    it("answers every emailed link as its release did, and sends no mail for it", async () => {
+      const { host, folder } = upgraded;
+      const mails = () => rowsIn(folder.data).filter(({ SK }) => SK === "MAIL").length;
+      const mailsBefore = mails();
+      for (const [path, { status }] of Object.entries(folder.facts().links)) {
+        expect([path, (await visitor(host.url).open(path)).status]).toEqual([path, status]);
+      }
+      expect(mails()).toBe(mailsBefore);
+    });
+
+    if (name === "format-1-open-vote") {
+      it("takes a review through a link that was made for that one review", async () => {
+        const { host, folder } = upgraded;
+        const link = linksOf("review").find((path) => path.startsWith("/review/X7l-UJ")) ?? "";
+        const answer = { answer: "return", slot: "score-sheet", reason: "Thiếu chữ ký." } as const;
+        expect((await reviewByLink(host.url, link, answer)).title).toContain("Đã ghi ý kiến");
+        const state = () =>
+          rowsIn(folder.data).find(
+            ({ PK, SK }) => PK === "NOMINATION#n-et1uq5efsokzwl3g" && SK === "NOMINATION",
+          )?.["state"];
+        await expect.poll(state).toBe("returned");
+      });
+    }
+
+    it("finishes the open vote and signs the waiting decision through the old links", async () => {
+      const { host, folder } = upgraded;
+      const { links } = folder.facts();
+      const unused = linksOf("ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
+      expect(unused).toHaveLength(3);
+      for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
+      for (const link of linksOf("sign")) await signByLink(host.url, link);
+
+      const get = await apiOf(host, cast.desk);
+      const [sessionId] = Object.keys(folder.facts().sessions);
+      await expect
+        .poll(() => get(`sessions/${sessionId}`))
+        .toMatchObject({ state: "announced", turnout: { cast: 5 } });
+      await expect
+        .poll(() => get("decisions/2/2022"))
+        .toMatchObject({ state: "published", proof: "confirmed" });
+      await host.settled();
+      const winners = rowsIn(folder.data).filter(
+        ({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal",
+      );
+      expect(winners.length).toBeGreaterThan(0);
+
+      // Checkpoints begin to cover the old records as soon as those change.
+      await host.clock.advance(2 * 3_600_000);
+      await host.invoke("SealRecords", {});
+      expect(await differencesIn(host)).toEqual([]);
+    });
+  },
+);
