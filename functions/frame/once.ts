@@ -55,9 +55,3 @@ export const lookAnew = (atWho = true): void => {
   visit.seen = {};
   if (atWho) visit.who = {};
 };
-
-/** Begins to read what a visit will ask for, so that it need not wait for one after the other. */
-export const readAhead = (read: () => Promise<unknown>): void => {
-  // Whoever asks for it hears of a failure.
-  if (visits.getStore()) read().catch(() => undefined);
-};

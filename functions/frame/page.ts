@@ -28,7 +28,7 @@ type Spec =
       readonly name: string;
       readonly for: "signed-in";
       readonly files?: true;
-      /** Prefetches the page's data while the session is being looked up. */
+      /** Prefetches the one record that the URL names while the session is being looked up. */
       readonly ahead?: (request: Asked) => Promise<unknown>;
       readonly run: Run<SignedInVisit>;
     }

@@ -7,12 +7,8 @@ import {
   type LinkWorld,
   replaced,
 } from "../frame/links/follow-link.ts";
-import { readAhead } from "../frame/once.ts";
 import { NotFound } from "../frame/pure/errors.ts";
 import type { World } from "../world.ts";
-import { pastAwardsOf } from "./past-awards.ts";
-import { pledgeFor } from "../campaigns/pledged.ts";
-import { recusals } from "./recusals.ts";
 import { isSingleDossierLink, readPlace, reviewPathOfLink } from "./waiting/waiting.rules.ts";
 import { reviewingSeats } from "./waits-for.ts";
 
@@ -39,10 +35,6 @@ export const reviewAddress = (token: string, reviewPath: string): Opened => {
 export const followReviews =
   (world: LinkWorld) =>
   async (token: string, reviewPath?: string): Promise<FollowedLink> => {
-    readAhead(async () => {
-      const found = await world.links.find(token);
-      return found?.purpose === "review" && reviewingSeats(world)(found.personId);
-    });
     const followed = await followLink(world)(token, "review");
     const { link } = followed;
     if (followed.outcome === "dead" || !isSingleDossierLink(link)) return followed;
@@ -69,38 +61,6 @@ export const followOne = async (
   // A single-dossier link stays bound to the seat that it was emailed to.
   const seat = isSingleDossierLink(link) ? undefined : await seatFor(world, link, stage.holder);
   return { ...followed, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
-};
-
-/** What a review rests on and shows, as far as its link and its address name it. */
-export const readWork = async (
-  world: LinkWorld & Pick<World, "nominations">,
-  { token, nominationId, seen }: Opened,
-  shows = false,
-): Promise<unknown> => {
-  const { links, nominations, registry } = world;
-  const place = readPlace(nominationId, seen);
-  if (!place) return undefined;
-  const [link, nomination, stage] = await Promise.all([
-    links.find(token),
-    nominations.find(place.id),
-    nominations.stage(place.id, place.visit),
-    nominations.events(place.id),
-  ]);
-  if (link?.purpose !== "review" || !nomination || !stage) return undefined;
-  const season = registry.season(nomination.seasonId);
-  const owner = registry.organisation(nomination.ownerId);
-  const reader = [registry.person(link.personId), registry.organisation(link.organisationId)];
-  const known = [season, owner, ...reader];
-  if (stage.answer) return Promise.all(known);
-  const judging = recusals(world)(nomination, stage.stage);
-  if (!shows) return Promise.all([judging, ...known]);
-  const { kind, name, organisationId } = nomination.nominee;
-  return Promise.all([
-    ...[judging, ...known],
-    nominations.dossier(nomination.id, nomination.dossierVersion),
-    pastAwardsOf(world)({ kind, name, organisationId }),
-    Promise.all([season, owner]).then((both) => pledgeFor(world)(...both)),
-  ]);
 };
 
 /** Whoever reviews for several bodies answers for the one that holds it. */

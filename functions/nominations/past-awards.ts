@@ -1,7 +1,6 @@
 import type { Organisation, PastAward } from "../../schemas/registry.ts";
 import type { Candidate, EarlierAwards } from "../../schemas/session.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { readAhead } from "../frame/once.ts";
 import type { World } from "../world.ts";
 import { awardHistory, lineOf, namesOf, standing } from "./past-awards.rules.ts";
 
@@ -36,7 +35,6 @@ export const awardHistories =
   ({ registry }: Pick<World, "registry">) =>
   async (nominees: readonly Nominee[]): Promise<ReadonlyMap<string, readonly PastAward[]>> => {
     const ids = [...new Set(nominees.map(({ organisationId }) => organisationId))];
-    readAhead(() => Promise.all(ids.map((id) => registry.pastAwards(id))));
     const known = await readLines({ registry })(ids);
     const lines = new Map(ids.map((id) => [id, lineOf(id, known)]));
     const all = [...new Set([...lines.values()].flat().map(({ id }) => id))];

@@ -1,7 +1,6 @@
 import type { SessionHead } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { dayOf } from "../frame/pure/dates.ts";
-import { readAhead } from "../frame/once.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
 import { appliesTo } from "../votes/applicable-rule.rules.ts";
 import type { World } from "../world.ts";
@@ -17,8 +16,7 @@ const most = 60;
 export const rehearse =
   ({ registry, sessions }: Pick<World, "registry" | "sessions">) =>
   async (regulation: VoteRegulation, after = ""): Promise<Rehearsal> => {
-    readAhead(() => sessions.unfinished());
-    const seasons = await registry.seasons();
+    const [seasons, unfinished] = await Promise.all([registry.seasons(), sessions.unfinished()]);
     const [seasonId, from] = after.split(" ");
     const known = seasons.findIndex(({ id }) => id === seasonId);
     const heads: SessionHead[] = [];
@@ -35,7 +33,7 @@ export const rehearse =
       (session) =>
         session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
     );
-    const called = (await sessions.unfinished()).filter(
+    const called = unfinished.filter(
       (head) =>
         head.state === "open" &&
         appliesTo(regulation, head) &&

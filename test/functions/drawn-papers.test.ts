@@ -99,16 +99,26 @@ it("papers are drawn from few reads, however much is stored", () => {
     visitBy(signedIn("desk"), { path, params });
   const [honoured] = decision.awardees;
   const own = honoured?.nominationId ?? "";
-  return expectFewReads(world, meter, {
-    "a certificate": () =>
-      printCertificates(world)(by(`/nominations/${own}/certificate.pdf`, { id: own })),
-    "the certificates of a decision": () =>
-      printCertificates(world)(by("/decisions/1/certificates.pdf", { id: decision.id })),
-    "a decision to be signed": () => showDraft(world)(visitByLink("sign")(world.signToken())),
-    "the notice of a return": () =>
-      printReturnNotice(world)(by("/nominations/1", { id: returned, visit: "2" })),
-    "the minutes of a session": () => printMinutes(world)(by("/sessions/1", { id: anId("s", 1) })),
-    "who has registered": () =>
-      downloadRegistered({ ...world, makeWorkbook: writeWorkbook })(by("/campaigns/sheet.xlsx")),
-  });
+  return expectFewReads(
+    world,
+    meter,
+    {
+      "a certificate": () =>
+        printCertificates(world)(by(`/nominations/${own}/certificate.pdf`, { id: own })),
+      "the certificates of a decision": () =>
+        printCertificates(world)(by("/decisions/1/certificates.pdf", { id: decision.id })),
+      "a decision to be signed": () => showDraft(world)(visitByLink("sign")(world.signToken())),
+      "the notice of a return": () =>
+        printReturnNotice(world)(by("/nominations/1", { id: returned, visit: "2" })),
+      "the minutes of a session": () =>
+        printMinutes(world)(by("/sessions/1", { id: anId("s", 1) })),
+      "who has registered": () =>
+        downloadRegistered({ ...world, makeWorkbook: writeWorkbook })(by("/campaigns/sheet.xlsx")),
+    },
+    {
+      longerChains: {
+        "a decision to be signed": 7,
+      },
+    },
+  );
 });

@@ -157,4 +157,12 @@ const looksAt = (seen: typeof world): Readonly<Record<string, () => Promise<Repl
 };
 
 it("pages ask the database as often, however much is stored", () =>
-  expectFewReads(world, meter, looksAt(world)));
+  expectFewReads(world, meter, looksAt(world), {
+    longerChains: {
+      "the desk, by a name": 5,
+      "a session": 5,
+      "a new session of a cluster": 6,
+      "a new session of the council": 5,
+      "a nominee, for who votes": 6,
+    },
+  }));

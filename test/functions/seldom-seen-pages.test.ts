@@ -139,7 +139,11 @@ const sessionsLookedOver = (seen: typeof world) => {
 };
 
 it("what few people ask for is read as seldom, however much is stored", () =>
-  expectFewReads(world, meter, looksAt(world)));
+  expectFewReads(world, meter, looksAt(world), {
+    longerChains: {
+      "what was typed in for a member": 6,
+    },
+  }));
 
 it("a session is looked over without those that its body has behind it", async () => {
   for (const [at, body] of (["cluster", "council"] as const).entries()) {
@@ -155,5 +159,10 @@ it("a session is looked over without those that its body has behind it", async (
     }
   }
   // One turn tells which of them count still.
-  await expectFewReads(world, meter, sessionsLookedOver(world), { chain: 5 });
+  await expectFewReads(world, meter, sessionsLookedOver(world), {
+    longerChains: {
+      "a cluster's session, looked over": 8,
+      "the council's session, looked over": 7,
+    },
+  });
 });

@@ -7,7 +7,6 @@ import {
   Season,
   type Seat,
 } from "../../../schemas/registry.ts";
-import { readAhead } from "../../frame/once.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { inForce } from "../../frame/pure/dates.ts";
 import { decides, writeSeats } from "../../registry/seat-log.rules.ts";
@@ -149,8 +148,6 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
         : await seatsNamed(table, name);
       const officers = seats.filter((one) => one.role === "officer" && inForce(one, day));
       const each = [...new Map(officers.map((one) => [canonical(one), one])).values()];
-      // Whoever asks for them asks for their units, too.
-      readAhead(() => organisations(each.map(({ organisationId }) => organisationId)));
       return { found: await withPeople(each, people), more };
     },
     cluster: (id, year) => table.get(Cluster, keys.cluster(id, year)),

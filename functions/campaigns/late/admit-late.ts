@@ -101,6 +101,5 @@ const tellUnit = async (
 export const handler = page({
   name: "admit-late",
   for: "signed-in",
-  ahead: ({ query }) => unitsNamed({ registry: registry(), clock: clock() }, searchIn(query)),
   run: given({ clock, mailer, publicUrl, registry }, admitLate),
 });

@@ -1,6 +1,5 @@
 import { clock, links, mailer, publicUrl, registry } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
@@ -15,12 +14,6 @@ export const registerByLink =
   async (
     visit: Pick<Visit, "form" | "frame" | "method" | "query"> & { readonly token: string },
   ): Promise<Reply> => {
-    readAhead(async () => {
-      const link = await world.links.find(visit.token);
-      if (!link) return;
-      const { campaignYears, organisation } = world.registry;
-      await Promise.all([campaignYears(), organisation(link.organisationId)]);
-    });
     const followed = await followLink(world)(visit.token, "pledge");
     if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
     const { subjectId, organisationId, personId } = followed.link;

@@ -43,6 +43,5 @@ const withUnits = async ({ registry }: Pick<World, "registry">, year: CampaignYe
 export const handler = page({
   name: "download-registered",
   for: "signed-in",
-  ahead: () => registry().campaignYears(),
   run: given({ makeWorkbook, registry }, downloadRegistered),
 });

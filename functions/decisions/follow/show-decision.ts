@@ -3,11 +3,10 @@ import { clock, decisions, mailRecords, nominations, registry } from "../../adap
 import { given } from "../../frame/given.ts";
 import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
-import { signersOf, signingSeat } from "../ask-signer.ts";
+import { signersOf } from "../ask-signer.ts";
 import { currentLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
 import { findDecision } from "../find-decision.ts";
@@ -54,22 +53,11 @@ const around = (world: Reading) => (decision: Decision) =>
     decision.state === "waiting" ? frozenIn(world)(decision) : [],
   ]);
 
-/** What can be read while it is not known yet who asks. */
-const seenAnyway = (world: Reading) => async (id: string) => {
-  const [decision] = await Promise.all([
-    world.decisions.find(id),
-    world.registry.holdersOf(signingSeat, dayOf(world.clock.now())),
-  ]);
-  return decision && around(world)(decision);
-};
-
 const known: readonly DecisionSaid[] = ["before", "reminded", "drafted", "cancelled", "changed"];
-
-const reading = { clock, decisions, mailRecords, nominations, registry };
 
 export const handler = page({
   name: "show-decision",
   for: "signed-in",
-  ahead: ({ params }) => given(reading, seenAnyway)(params["id"] ?? ""),
-  run: given(reading, showDecision),
+  ahead: ({ params: { id = "" } }) => decisions().find(id),
+  run: given({ clock, decisions, mailRecords, nominations, registry }, showDecision),
 });

@@ -4,8 +4,6 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { followLink, type DeadReason, type LinkWorld } from "../../frame/links/follow-link.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import { readAhead } from "../../frame/once.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
 import type { World } from "../../world.ts";
 import { signingSeat } from "../ask-signer.ts";
 import { resumeDecision } from "../end-decision.ts";
@@ -35,21 +33,25 @@ type FollowedSignLink =
 export const followSignLink =
   (world: LinkWorld & Pick<World, "decisions" | "nominations">) =>
   async (token: string): Promise<FollowedSignLink> => {
-    readAhead(() => readSignable(world, token));
     const followed = await followLink(world)(token, "sign");
     if (followed.outcome === "dead") return { outcome: "dead", why: followed.why };
     const { link } = followed;
-    const decision = await world.decisions.find(link.subjectId);
+    const [decision, person] = await Promise.all([
+      world.decisions.find(link.subjectId),
+      world.registry.person(link.personId),
+    ]);
     if (!decision) throw new NotFound("link");
     if (decision.state === "cancelled") return { outcome: "dead", why: "cancelled" };
     if (decision.state !== "waiting") return { outcome: "signed", decision };
     // What amends another decision concerns nominations that have ended, and all of them.
-    const person = await world.registry.person(link.personId);
-    const own = person ? await ownAwardees(world)(decision, person) : [];
+    const listedIds = decision.amends
+      ? []
+      : decision.awardees.map(({ nominationId }) => nominationId);
+    const [own, found] = await Promise.all([
+      person ? ownAwardees(world)(decision, person) : [],
+      world.nominations.findMany(listedIds),
+    ]);
     if (decision.amends) return { outcome: "waiting", link, decision, gone: [], frozen: [], own };
-    const found = await world.nominations.findMany(
-      decision.awardees.map(({ nominationId }) => nominationId),
-    );
     const stands = ({ nominationId }: Awardee) =>
       found.some(({ id, state }) => id === nominationId && state !== "closed");
     return {
@@ -75,30 +77,6 @@ export const signerBy = async (
   if (!holder) throw new NotFound("link");
   const { person, role } = holder;
   return { name: person.name, ...(role.signsAs !== undefined && { signsAs: role.signsAs }) };
-};
-
-/** What a signature rests on and shows, as far as its link names it. */
-const readSignable = async (
-  world: LinkWorld & Pick<World, "decisions" | "nominations">,
-  token: string,
-): Promise<unknown> => {
-  const { links, decisions, nominations, registry } = world;
-  const link = await links.find(token);
-  if (link?.purpose !== "sign") return undefined;
-  const [decision, person] = await Promise.all([
-    decisions.find(link.subjectId),
-    registry.person(link.personId),
-    registry.seatsOf(link.personId, dayOf(world.clock.now())),
-    registry.seatsAt(link.organisationId),
-  ]);
-  if (!decision || !person) return undefined;
-  const { awardees, seasonId } = decision;
-  return Promise.all([
-    registry.season(seasonId),
-    registry.organisations(awardees.map(({ nominee }) => nominee.organisationId)),
-    nominations.findMany(awardees.map(({ nominationId }) => nominationId)),
-    ownAwardees(world)(decision, person),
-  ]);
 };
 
 /**

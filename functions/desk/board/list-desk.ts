@@ -1,5 +1,4 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
-import { readAhead } from "../../frame/once.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import type { Page, World } from "../../world.ts";
 import type { DeskRow } from "../desk.rules.ts";
@@ -31,9 +30,6 @@ export const openOnes =
       dueBefore: filter.overdueOnly ? now : undefined,
     };
     if (!isFiltered(filter)) return nominations.open(cursor, { most });
-    // What lies there is read while it is looked up who is called so.
-    if (wanted.called !== "")
-      readAhead(() => nominations.open(cursor, { ...wanted, fits: () => true }));
     const holders = wanted.called === "" ? [] : await registry.holdersOfOffice(dayOf(now));
     const named = seatsNamed(filter, holders);
     return nominations.open(cursor, {

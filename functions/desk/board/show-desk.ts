@@ -121,12 +121,5 @@ export const handler = page({
   name: "show-desk",
   for: "signed-in",
   // What is looked for by name takes longest.
-  ahead: async ({ query }) =>
-    query.get("name")
-      ? openOnes({ clock: clock(), nominations: nominations(), registry: registry() })(
-          readDeskFilter(query),
-          query.get("after") ?? undefined,
-        )
-      : undefined,
   run: given({ clock, decisions, mailRecords, nominations, registry, sessions, stalls }, showDesk),
 });

@@ -9,13 +9,12 @@ import {
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { formIdOf, mayReassign } from "../../nominations/follow/desk-acts.rules.ts";
 import { backToDesk } from "../desk.rules.ts";
-import { giveReview, reviewersOn, reviewingSeats } from "../give-review.ts";
+import { giveReview, reviewingSeats } from "../give-review.ts";
 import { ReassignPage } from "./reassign.page.tsx";
 import { readReassignment } from "./reassign.rules.ts";
 
@@ -50,12 +49,7 @@ export const reassignStage =
 export const handler = page({
   name: "reassign-stage",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) =>
-    Promise.all([
-      nominations().find(id),
-      nominations().events(id),
-      reviewersOn(registry(), dayOf(clock().now())),
-    ]),
+  ahead: ({ params: { id = "" } }) => nominations().find(id),
   run: given(
     { clock, mailer, mailRecords, nominations, publicUrl, registry, sessions },
     reassignStage,

@@ -12,7 +12,6 @@ import {
 } from "../../adapters/real-world.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -92,7 +91,6 @@ export const helpSeveral =
 const readChosen = async (world: Helping, values: readonly string[]): Promise<Chosen[]> => {
   const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
   const found = (await world.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
-  readAhead(() => votesOver(world)(found));
   const [rows, stages, known] = await Promise.all([
     rowsOf(world, found, new Map(), world.clock.now()),
     world.nominations.stagesOf(found),

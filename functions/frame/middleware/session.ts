@@ -1,4 +1,3 @@
-import { readAhead } from "../once.ts";
 import { ProblemPage } from "../problem.page.tsx";
 import { seeOther, show } from "../reply.ts";
 import type { Asked } from "../request.ts";
@@ -17,7 +16,8 @@ export const loadSession = (prefetch?: (request: Asked) => Promise<unknown>): Ro
   before: async (request) => {
     const parsed = requestOf(request.event);
     const cookie = parsed.cookies["session"];
-    if (prefetch && cookie !== undefined) readAhead(() => prefetch(parsed));
+    // A failed read is not cached, so the page's own read repeats it and reports the error.
+    if (prefetch && cookie !== undefined) prefetch(parsed).catch(() => undefined);
     request.event = {
       ...request.event,
       viewer: await viewerOf(cookie),

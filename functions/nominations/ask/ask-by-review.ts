@@ -8,14 +8,13 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import type { Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { followOne, openedBy, readWork } from "../follow-review-link.ts";
+import { followOne, openedBy } from "../follow-review-link.ts";
 import { recusals } from "../recusals.ts";
 import { outdated } from "../waiting/waiting.rules.ts";
 import { askSomebody } from "./ask-office.ts";
@@ -30,7 +29,6 @@ export const askByReview =
     },
   ): Promise<Reply> => {
     const opened = openedBy(visit.token, visit.params);
-    readAhead(() => readWork(world, opened));
     const followed = await followOne(world, opened);
     if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
     const { link } = followed;

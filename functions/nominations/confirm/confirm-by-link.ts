@@ -8,7 +8,6 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
@@ -28,19 +27,13 @@ export const confirmByLink =
   async (
     visit: Pick<Visit, "frame" | "method" | "form" | "query"> & { readonly token: string },
   ): Promise<Reply> => {
-    readAhead(async () => {
-      const link = await world.links.find(visit.token);
-      if (link?.purpose !== "facts") return;
-      const { find, files, events } = world.nominations;
-      const { subjectId, personId } = link;
-      const about = [find(subjectId), files(subjectId), events(subjectId)];
-      await Promise.all([...about, world.registry.person(personId)]);
-    });
     const followed = await followLink(world)(visit.token, "facts");
     if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
     const { link } = followed;
-    const nomination = await world.nominations.find(link.subjectId);
-    const person = await world.registry.person(link.personId);
+    const [nomination, person] = await Promise.all([
+      world.nominations.find(link.subjectId),
+      world.registry.person(link.personId),
+    ]);
     if (!nomination?.writing || !person) throw new NotFound("facts");
     if (nomination.state === "closed") return showDeadLink(world)(visit.frame, "superseded");
     const filesAt = `/facts/${visit.token}/files`;

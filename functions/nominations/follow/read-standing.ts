@@ -2,7 +2,7 @@ import type { Amended } from "../../../schemas/decision.ts";
 import type { DossierVersion } from "../../../schemas/dossier.ts";
 import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { Id, type Language } from "../../../schemas/primitives.ts";
+import { type Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -24,20 +24,6 @@ import { type NominationStanding, trackOf } from "./standing.rules.ts";
 import { story } from "./story.rules.ts";
 
 const versionsShown = 10;
-
-/** What hangs on a nomination's id alone. */
-export const readStory =
-  ({ mailRecords, nominations }: Pick<World, "mailRecords" | "nominations">) =>
-  (asked: string | undefined): Promise<unknown> => {
-    const id = Id.safeParse(asked);
-    if (!id.success) return Promise.resolve();
-    return Promise.all([
-      nominations.find(id.data),
-      nominations.files(id.data),
-      nominations.events(id.data),
-      mailRecords.about(id.data),
-    ]);
-  };
 
 /** A nomination that the viewer may read, with whom it is, since when, and what comes next. */
 export const readStanding =

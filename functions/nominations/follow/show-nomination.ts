@@ -12,7 +12,7 @@ import { deskSeat, ownerSeat, seatOf, writerSeat } from "../../frame/pure/permis
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { remindedToday } from "../reminded-today.ts";
-import { readStanding, readStory } from "./read-standing.ts";
+import { readStanding } from "./read-standing.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { Said } from "./standing.rules.ts";
 
@@ -64,7 +64,6 @@ const saidOf = (text: string | null): Said | undefined => known.find((said) => s
 export const handler = page({
   name: "show-nomination",
   for: "signed-in",
-  ahead: ({ params }) =>
-    readStory({ mailRecords: mailRecords(), nominations: nominations() })(params["id"]),
+  ahead: ({ params: { id = "" } }) => nominations().find(id),
   run: given({ clock, decisions, digester, mailRecords, nominations, registry }, showNomination),
 });

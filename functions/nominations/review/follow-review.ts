@@ -2,12 +2,11 @@ import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
-import { readAhead } from "../../frame/once.ts";
 import type { World } from "../../world.ts";
 import type { DeadReason, LinkWorld } from "../../frame/links/follow-link.ts";
-import { followOne, type Opened, readWork } from "../follow-review-link.ts";
+import { followOne, type Opened } from "../follow-review-link.ts";
 import { recusals } from "../recusals.ts";
-import { outdated, reassigned } from "../waiting/waiting.rules.ts";
+import { outdated, readPlace, reassigned } from "../waiting/waiting.rules.ts";
 
 /** What a review link opens: a nomination at one visit of one stage. */
 export type ReviewWork = {
@@ -30,35 +29,67 @@ const personal: readonly DeadReason[] = [
   "cancelled",
 ];
 
-/**
- * A review link, the nomination and the visit it is bound to. An answered stage says what stands
- * even when the link can act no more, as long as its reader still has a part in it. Whoever `shows` the
- * dossier finds it read already.
- */
+/** Loads and checks the review that a link and its URL name. */
 export const followReview =
   (world: LinkWorld & Pick<World, "nominations">) =>
-  async (opened: Opened, shows = false): Promise<FollowedReview> => {
-    readAhead(() => readWork(world, opened, shows));
-    const followed = await followOne(world, opened);
-    const { link } = followed;
-    if (followed.outcome === "dead" && personal.includes(followed.why)) return followed;
-    const nomination = await world.nominations.find(link.subjectId);
-    const stage = await world.nominations.stage(link.subjectId, link.occasion);
-    if (!nomination || !stage) throw new NotFound("review");
+  async (opened: Opened): Promise<FollowedReview> =>
+    checkReviewAccess(world, opened, await loadReviewWork(world, opened));
 
-    const outcome = stage.answer?.outcome;
-    if (outcome === "withdrawn") return { outcome: "dead", why: "withdrawn" };
-    if (outcome === "lapsed") return { outcome: "dead", why: "expired" };
-    if (outcome !== undefined) {
-      return reassigned(link, stage)
-        ? { outcome: "dead", why: "reassigned" }
-        : { outcome: "answered", link, nomination, stage };
-    }
-    const why = followed.outcome === "dead" ? followed.why : outdated(link, nomination, stage);
-    if (why !== undefined) return { outcome: "dead", why };
-    const person = await world.registry.person(link.personId);
-    const isRecused = await recusals(world)(nomination, stage.stage);
-    return person && !isRecused(person)
-      ? { outcome: "open", link, nomination, stage }
-      : { outcome: "dead", why: "own-matter" };
+/**
+ * Loads the link, nomination and stage that a review URL names. The link is not checked yet: show
+ * nothing of the result before `checkReviewAccess` allows it.
+ */
+export const loadReviewWork = async (
+  { links, nominations }: Pick<World, "links" | "nominations">,
+  { token, nominationId, seen }: Opened,
+): Promise<ReviewWork> => {
+  const target = readPlace(nominationId, seen);
+  if (!target) throw new NotFound("review");
+  const [link, nomination, stage] = await Promise.all([
+    links.find(token),
+    nominations.find(target.id),
+    nominations.stage(target.id, target.visit),
+  ]);
+  if (link?.purpose !== "review") throw new NotFound("link");
+  if (!nomination || stage?.kind !== "review") throw new NotFound("review");
+  return {
+    link: {
+      ...link,
+      dossierHash: target.dossierHash,
+    },
+    nomination,
+    stage,
   };
+};
+
+/**
+ * Decides whether the link's holder may answer a review. An answered stage shows its answer even
+ * after the link has expired, as long as the reviewer still has a part in it.
+ */
+export const checkReviewAccess = async (
+  world: LinkWorld & Pick<World, "nominations">,
+  opened: Opened,
+  { link: { personId }, nomination, stage }: ReviewWork,
+): Promise<FollowedReview> => {
+  const [followed, person, isRecused] = await Promise.all([
+    followOne(world, opened),
+    world.registry.person(personId),
+    stage.answer ? undefined : recusals(world)(nomination, stage.stage),
+  ]);
+  const { link } = followed;
+  if (followed.outcome === "dead" && personal.includes(followed.why)) return followed;
+
+  const outcome = stage.answer?.outcome;
+  if (outcome === "withdrawn") return { outcome: "dead", why: "withdrawn" };
+  if (outcome === "lapsed") return { outcome: "dead", why: "expired" };
+  if (outcome !== undefined) {
+    return reassigned(link, stage)
+      ? { outcome: "dead", why: "reassigned" }
+      : { outcome: "answered", link, nomination, stage };
+  }
+  const why = followed.outcome === "dead" ? followed.why : outdated(link, nomination, stage);
+  if (why !== undefined) return { outcome: "dead", why };
+  return person && isRecused?.(person) === false
+    ? { outcome: "open", link, nomination, stage }
+    : { outcome: "dead", why: "own-matter" };
+};

@@ -10,7 +10,7 @@ import {
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
-import { IllegalMove } from "../../frame/pure/errors.ts";
+import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -28,7 +28,7 @@ import {
   readPlace,
 } from "../waiting/waiting.rules.ts";
 import { waitsFor } from "../waits-for.ts";
-import { followReview, type ReviewWork } from "./follow-review.ts";
+import { checkReviewAccess, loadReviewWork, type ReviewWork } from "./follow-review.ts";
 import { isSame, recordReview } from "./record-review.ts";
 import { readReviewMatter } from "./review-matter.ts";
 import { ReviewStandingPage } from "./review-standing.page.tsx";
@@ -45,7 +45,12 @@ export const reviewDossier =
   async (visit: LinkVisit): Promise<Reply> => {
     const { frame, method, token, params, form, query } = visit;
     const opened = openedBy(token, params);
-    const followed = await followReview(world)(opened, method === "GET");
+    const unchecked = await loadReviewWork(world, opened);
+    const showsDossier = method === "GET" && !unchecked.stage.answer;
+    const [followed, loadedMatter] = await Promise.all([
+      checkReviewAccess(world, opened, unchecked),
+      showsDossier ? readReviewMatter(world)(unchecked) : undefined,
+    ]);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     const { link, nomination, stage } = followed;
     const work = { link, nomination, stage };
@@ -67,7 +72,8 @@ export const reviewDossier =
       if (emailed && isSingleDossierLink(emailed)) return seeOther(pathOf(frame));
       return seeOther(await nextPlace(world, visit, nomination, link));
     }
-    const matter = await readReviewMatter(world)(work);
+    const matter = showsDossier ? loadedMatter : await readReviewMatter(world)(work);
+    if (!matter) throw new NotFound("dossier");
     if (method === "GET") {
       const done = doneBefore(query.get("after") ?? "");
       const left = /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0];

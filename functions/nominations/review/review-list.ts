@@ -1,6 +1,5 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { Id } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import {
   clock,
@@ -14,7 +13,6 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { readConsent } from "../../frame/pure/consent.ts";
 import { after } from "../../frame/pure/dates.ts";
@@ -25,7 +23,7 @@ import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import type { LinkWorld } from "../../frame/links/follow-link.ts";
 import { followReviews, linkToOne } from "../follow-review-link.ts";
-import { listOf, listPapers, nominationOf } from "../by-sheet/people-list.rules.ts";
+import { listOf, listPapers } from "../by-sheet/people-list.rules.ts";
 import { recusals } from "../recusals.ts";
 import { listAbove, readPlace } from "../waiting/waiting.rules.ts";
 import { isHeldBy, openList } from "./open-list.ts";
@@ -48,7 +46,6 @@ const secondsOfWork = 20;
 export const reviewList =
   (world: Reviewing) =>
   async ({ frame, method, token, params, form, query }: LinkVisit): Promise<Reply> => {
-    readAhead(() => readPeople(world, params["nomination"]));
     const followed = await followReviews(world)(token);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     const matter = await readMatter(world, followed.link, params["nomination"]);
@@ -95,36 +92,21 @@ export const reviewList =
     );
   };
 
-/** What hangs on the address alone. */
-const readPeople = async (
-  { digester, nominations, peopleLists }: Reviewing,
-  listId: string | undefined,
-): Promise<unknown> => {
-  const id = Id.safeParse(listId);
-  if (!id.success) return undefined;
-  const [people] = await Promise.all([
-    peopleLists.people(id.data),
-    peopleLists.find(id.data),
-    peopleLists.files(id.data),
-  ]);
-  const ids = people.map((one) => nominationOf(digester, { id: id.data }, one));
-  return nominations.stagesOf(await nominations.findMany(ids));
-};
-
 const readMatter = async (world: Reviewing, link: Link, listId: string | undefined) => {
   const { registry, peopleLists } = world;
   const { list, all, seats } = await openList(world)(link, listId);
-  const [files, season, owner, person, body] = await Promise.all([
+  const here = all.filter(
+    (one) => one.state === "in-stage" && listOf(one) !== undefined && isHeldBy(seats, one),
+  );
+  const [stages, files, season, owner, person, body] = await Promise.all([
+    world.nominations.stagesOf(here),
     peopleLists.files(list.id),
     registry.season(list.seasonId),
     registry.organisation(list.ownerId),
     registry.person(link.personId),
     registry.organisation(link.organisationId),
   ]);
-  const here = all.filter(
-    (one) => one.state === "in-stage" && listOf(one) !== undefined && isHeldBy(seats, one),
-  );
-  const works = openAmong(link, here, await world.nominations.stagesOf(here));
+  const works = openAmong(link, here, stages);
   const visit = works[0]?.nomination.visit ?? 0;
   return {
     award: list.award,

@@ -1,6 +1,5 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
 import type { World } from "../../world.ts";
 import { consultedIn } from "../ask/offices.rules.ts";
 import { doubtsIn } from "../describe/doubts.rules.ts";
@@ -12,25 +11,28 @@ import { filesOfVersion } from "../file-order.rules.ts";
 import type { ReviewWork } from "./follow-review.ts";
 import type { ReviewMatter } from "./matter.rules.ts";
 
-/** Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it. */
+/**
+ * Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it.
+ * Returns `undefined` if the link is bound to another version of the dossier.
+ */
 export const readReviewMatter =
   (world: Pick<World, "clock" | "nominations" | "registry">) =>
-  async ({ link, nomination, stage }: ReviewWork): Promise<ReviewMatter> => {
+  async ({ link, nomination, stage }: ReviewWork): Promise<ReviewMatter | undefined> => {
     const { registry, clock } = world;
     const now = clock.now();
-    const [{ dossier, files }, season, person, body, owner] = await Promise.all([
+    const { kind, name, organisationId } = nomination.nominee;
+    const nominee = { nominationId: nomination.id, kind, name, organisationId };
+    const [{ dossier, files }, season, person, body, owner, histories, events] = await Promise.all([
       boundDossier(world)({ link, nomination }),
       registry.season(nomination.seasonId),
       registry.person(link.personId),
-      registry.organisation(link.organisationId),
+      registry.organisation(stage.holder.organisationId),
       registry.organisation(nomination.ownerId),
+      awardHistories(world)([nominee]),
+      world.nominations.events(nomination.id),
     ]);
-    if (!dossier) throw new NotFound("dossier");
+    if (!dossier) return undefined;
     const pledge = await pledgeFor(world)(season, owner);
-    const { kind, name, organisationId } = nomination.nominee;
-    const nominee = { nominationId: nomination.id, kind, name, organisationId };
-    const histories = await awardHistories(world)([nominee]);
-    const events = await world.nominations.events(nomination.id);
     return {
       nomination,
       stage,

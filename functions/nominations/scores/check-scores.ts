@@ -9,7 +9,6 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -27,13 +26,6 @@ type LinkVisit = Pick<Visit, "form" | "frame" | "method"> & { readonly token: st
 export const checkScores =
   (world: Required<LinkWorld> & Pick<World, "nominations">) =>
   async ({ frame, method, token, form }: LinkVisit): Promise<Reply> => {
-    readAhead(async () => {
-      const seen = await world.links.find(token);
-      if (seen?.purpose !== "scores") return;
-      const { find, files } = world.nominations;
-      const { subjectId, personId } = seen;
-      await Promise.all([find(subjectId), files(subjectId), world.registry.person(personId)]);
-    });
     const followed = await followLink(world)(token, "scores");
     const { link } = followed;
     return retryOnConflict(async () => {

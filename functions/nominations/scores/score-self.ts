@@ -61,9 +61,6 @@ export const scoreSelf =
 export const handler = page({
   name: "score-self",
   for: "signed-in",
-  ahead: async ({ params: { id = "" } }) => {
-    const nomination = await nominations().find(id);
-    if (nomination) await scaleFor({ registry: registry() })(nomination);
-  },
+  ahead: ({ params: { id = "" } }) => nominations().find(id),
   run: given({ clock, nominations, registry }, scoreSelf),
 });

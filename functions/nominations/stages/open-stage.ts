@@ -13,8 +13,6 @@ import {
   sessions,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
 import { dueAfter } from "../../frame/pure/working-days.ts";
 import { step } from "../../frame/step.ts";
 import type { World } from "../../world.ts";
@@ -33,7 +31,6 @@ const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 export const openStage =
   (world: Telling & Pick<World, "executions">) =>
   async (input: OpenStageInput): Promise<Parked> => {
-    readAhead(() => whatFollows(world, input));
     const opened = await openWait(world)(input, async (nomination, stage) => {
       const { kind } = stageOf(stage);
       const next = await nextHolder(world)(nomination, stage);
@@ -55,17 +52,6 @@ export const openStage =
     ]);
     return { parked: true };
   };
-
-/** After the first stage it is asked who returned the dossier, and mostly the desk is told. */
-const whatFollows = async (
-  { clock, nominations, registry }: Pick<World, "clock" | "nominations" | "registry">,
-  { nominationId, visit }: OpenStageInput,
-): Promise<unknown> =>
-  visit > 2 &&
-  Promise.all([
-    nominations.stage(nominationId, visit - 2),
-    registry.holdersOf(desk, dayOf(clock.now())),
-  ]);
 
 /**
  * Whoever a council is to vote on is published once, when the desk begins to appraise. It is done so with awards

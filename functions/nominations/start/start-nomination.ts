@@ -207,9 +207,5 @@ const seatToWrite = async (
 export const handler = page({
   name: "start-nomination",
   for: "signed-in",
-  ahead: ({ form, query }) => {
-    const season = form.get("season") ?? query.get("season");
-    return season === null ? registry().seasons() : registry().season(season);
-  },
   run: given({ clock, nominations, random, registry }, startNomination),
 });

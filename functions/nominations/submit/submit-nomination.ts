@@ -11,7 +11,6 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -22,7 +21,6 @@ import { doubtsIn } from "../describe/doubts.rules.ts";
 import { mayEdit } from "../editing.rules.ts";
 import { findEditable } from "../find-nomination.ts";
 import { nextHolder } from "../next-holder.ts";
-import { pastAwardsOf } from "../past-awards.ts";
 import { scaleFor } from "../scale-for.ts";
 import { routeOf } from "./routes.rules.ts";
 import { hindrances, submitDossier, type SubmittingWorld } from "../submit-dossier.ts";
@@ -64,13 +62,12 @@ const review = async (
   after?: "changed" | "refused",
 ): Promise<Reply> => {
   const { nominations, registry } = world;
-  readAhead(() => hindrances(world, nomination));
-  readAhead(() => pastAwardsOf(world)(nomination.nominee));
-  const [season, owner, files, events] = await Promise.all([
+  const [season, owner, files, events, obstacles] = await Promise.all([
     registry.season(nomination.seasonId),
     registry.organisation(nomination.ownerId),
     nominations.files(nomination.id),
     nominations.events(nomination.id),
+    hindrances(world, nomination),
   ]);
   if (!season || !owner) throw new NotFound("season");
   const stage = routeOf(nomination, season, owner)[nomination.current];
@@ -87,7 +84,7 @@ const review = async (
       season,
       owner,
       list: checklist({ nomination, files, describedAt: describedAt(events), scale }),
-      ...(await hindrances(world, nomination)),
+      ...obstacles,
       doubts: doubtsIn(
         nomination,
         dayOf(world.clock.now()),
@@ -103,8 +100,7 @@ const review = async (
 export const handler = page({
   name: "submit-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) =>
-    Promise.all([nominations().find(id), nominations().files(id), nominations().events(id)]),
+  ahead: ({ params: { id = "" } }) => nominations().find(id),
   run: given(
     { clock, digester, executions, links, mailer, nominations, publicUrl, registry },
     submitNomination,

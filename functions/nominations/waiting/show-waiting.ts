@@ -9,7 +9,6 @@ import {
 import { given } from "../../frame/given.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import type { LinkWorld } from "../../frame/links/follow-link.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -44,11 +43,6 @@ export const showWaiting =
     const { registry, clock } = world;
     const seats = await reviewingSeats(world)(followed.link.personId);
     const bodies = seats.map(({ organisationId }) => organisationId);
-    readAhead(async () => {
-      const held = await Promise.all(seats.map((seat) => world.nominations.heldBy(seat)));
-      const owners = held.flatMap(({ items }) => items.map(({ ownerId }) => ownerId));
-      return registry.organisations([...owners, ...bodies]);
-    });
     const { reviews, more } = await waitsFor(world)(seats);
     const past = reviews.find(({ nomination }) => nomination.id === query.get("past"));
     const next = past && placeAfter(reviews, past.nomination);

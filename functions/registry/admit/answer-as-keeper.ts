@@ -25,7 +25,6 @@ export const answerAsKeeper =
 export const handler = page({
   name: "answer-as-keeper",
   for: "signed-in",
-  ahead: ({ params }) =>
-    Promise.all([registry().alliances(), registry().organisation(params["organisation"] ?? "")]),
+  ahead: ({ params: { organisation = "" } }) => registry().organisation(organisation),
   run: given({ clock, mailer, nominations, publicUrl, registry }, answerAsKeeper),
 });

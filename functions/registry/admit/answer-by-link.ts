@@ -7,9 +7,7 @@ import {
   registry,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
@@ -25,8 +23,7 @@ export const answerByLink =
   ): Promise<Reply> => {
     const link = await world.links.find(visit.token);
     if (link?.purpose !== "unit") throw new NotFound("link");
-    const { registry, clock } = world;
-    readAhead(() => registry.holdersOf(link, dayOf(clock.now())));
+    const { registry } = world;
     const [unit, person] = await Promise.all([
       registry.organisation(link.subjectId),
       registry.person(link.personId),

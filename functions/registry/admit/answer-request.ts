@@ -2,7 +2,6 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
 import { officerJoined, unitAnswered } from "../../desk/joining.mails.ts";
 import { settleUnit } from "../../desk/settle-unit.ts";
-import { readAhead } from "../../frame/once.ts";
 import type { Visit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
@@ -39,11 +38,6 @@ export const answerRequest =
     unit: Organisation | undefined,
     keeper: Keeper | undefined,
   ): Promise<Reply> => {
-    if (unit?.joining && !unit.joining.answer) {
-      const { twin } = unit.joining;
-      readAhead(() => known(world, unit));
-      if (twin !== undefined) readAhead(() => onRecord(world, twin));
-    }
     const asker = unit?.joining && (await world.registry.person(unit.joining.personId));
     if (!unit?.joining || !asker) throw new NotFound("unit");
     const view: AdmitView = { frame, unit, joining: unit.joining, asker };

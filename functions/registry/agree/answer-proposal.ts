@@ -17,7 +17,6 @@ import {
   sessions,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { challengeFor } from "../../frame/pure/challenge.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
@@ -46,10 +45,8 @@ export const answerProposal =
     const today = dayOf(world.clock.now());
     const link = await world.links.find(token);
     if (link?.purpose !== "seat") throw new NotFound("link");
-    readAhead(() => Promise.all([registry.holdersOf(link, today), passkeys.of(link.personId)]));
     const proposal = await world.seatChanges.find(link.subjectId);
     if (!proposal) throw new NotFound("link");
-    if (!proposal.answer) readAhead(() => secondVoices(world)(proposal));
     const [holders, state, from, body] = await Promise.all([
       registry.holdersOf(proposal.seat, today),
       loadProposalState(world, proposal),
@@ -72,10 +69,13 @@ export const answerProposal =
 
     const followed = await followLink(world)(token, "seat");
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const voices = await secondVoices(world)(proposal);
+    const [voices, ownPasskeys] = await Promise.all([
+      secondVoices(world)(proposal),
+      passkeys.of(link.personId),
+    ]);
     const voice = voices.find(({ person }) => person.id === link.personId);
     if (!voice) return showDeadLink(world)(frame, "role-passed");
-    const allow = (await passkeys.of(link.personId)).map(({ id }) => id);
+    const allow = ownPasskeys.map(({ id }) => id);
     const about = [proposal.id, proposal.version, "agreed"];
     const proof = { challenge: challengeFor(world.digester, token, about), allow };
     const shown = { frame, proposal, ...facts, state, ...(allow.length > 0 && { proof }) };

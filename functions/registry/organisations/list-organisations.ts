@@ -1,7 +1,6 @@
 import { clock, registry } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
-import { readAhead } from "../../frame/once.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
@@ -20,15 +19,11 @@ export const listOrganisations =
     const asked = query.get("province") ?? "";
     const after = query.get("after") ?? undefined;
     const askedAfter = query.get("asking") ?? undefined;
-    const find = (province: string) =>
-      search === "" ? listed(world, province, after) : named(world, province, search);
-    // Read beside the answer to who may see them, so that nobody waits for one after the other.
-    if (asked !== "") readAhead(() => find(asked));
     const provinces = await keptProvinces(world)(viewer);
     const province = provinces.find((one) => one === asked) ?? provinces[0] ?? "";
     const [asking, units] = await Promise.all([
       askingIn(world, deskSeat(viewer) ? undefined : provinces, askedAfter),
-      find(province),
+      search === "" ? listed(world, province, after) : named(world, province, search),
     ]);
     return show(OrganisationsPage({ frame, provinces, province, search, asking, ...units }));
   };

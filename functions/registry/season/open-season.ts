@@ -65,6 +65,5 @@ export const openSeason =
 export const handler = page({
   name: "open-season",
   for: "signed-in",
-  ahead: () => Promise.all([registry().seasons(), registry().campaignYears()]),
   run: given({ clock, registry }, openSeason),
 });

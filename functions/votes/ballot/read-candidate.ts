@@ -9,7 +9,6 @@ import {
   sessions,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { show, type Reply } from "../../frame/reply.ts";
@@ -35,19 +34,6 @@ export const readCandidate =
     >,
   ) =>
   async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
-    readAhead(async () => {
-      const link = await world.links.find(token);
-      const session = link?.purpose === "ballot" && (await world.sessions.find(link.subjectId));
-      const candidate =
-        session && session.candidates.find(({ nominationId }) => nominationId === params["id"]);
-      if (candidate)
-        await Promise.all([
-          dossierOf(world, candidate),
-          awardsOnList(world)([candidate]),
-          pledgeOf(world, session, candidate),
-          world.nominations.events(candidate.nominationId),
-        ]);
-    });
     const followed = await followLink(world)(token, "ballot");
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
     const session = await world.sessions.find(followed.link.subjectId);
@@ -56,10 +42,12 @@ export const readCandidate =
     const { dossier, files, scores } = await dossierOf(world, candidate);
     const wanted = params["file"];
     if (wanted === undefined) {
-      const histories = await awardsOnList(world)([candidate]);
+      const [histories, pledge, events] = await Promise.all([
+        awardsOnList(world)([candidate]),
+        pledgeOf(world, session, candidate),
+        world.nominations.events(candidate.nominationId),
+      ]);
       const history = histories.get(candidate.nominationId) ?? [];
-      const pledge = await pledgeOf(world, session, candidate);
-      const events = await world.nominations.events(candidate.nominationId);
       return show(
         CandidatePage({
           ...{ frame, candidate, dossier, files, history, scores, pledge },

@@ -9,7 +9,6 @@ import {
   sessions,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -34,33 +33,25 @@ export const showSession =
     >,
   ) =>
   async ({ params, query, frame, viewer }: SessionVisit): Promise<Reply> => {
-    readAhead(async () => {
-      const found = await world.sessions.find(params["id"] ?? "");
-      if (!found) return;
-      await Promise.all([
-        world.ballotBoxes.find(found.id, found.round),
-        opinionsOf(world, found),
-        namesOf(world, found),
-        shownDeputies(world, found),
-        ...(found.state === "open" ? [pendingOf(world)(found)] : []),
-      ]);
-    });
     const { session, season, clusters } = await findSeenSession(world)(viewer, params["id"]);
-    const box = await world.ballotBoxes.find(session.id, session.round);
-    const opinions = await opinionsOf(world, session);
-    const names = await namesOf(world, session, opinions);
     const mayRun = mayRunSession(viewer, session, clusters);
+    const [box, opinions, mandates, run, mails] = await Promise.all([
+      world.ballotBoxes.find(session.id, session.round),
+      opinionsOf(world, session),
+      shownDeputies(world, session),
+      mayRun && session.state === "open" ? pendingOf(world)(session) : undefined,
+      mayRun ? world.mailRecords.about(session.id) : [],
+    ]);
+    const names = await namesOf(world, session, opinions);
     return show(
       SessionPage({
         ...{ frame, session, seasonName: season.name, box, names },
         openedBy: names.get(session.openedBy) ?? session.openedBy,
-        run: mayRun && session.state === "open" ? await pendingOf(world)(session) : undefined,
-        unreached: mayRun
-          ? unreachedIn(session, await world.mailRecords.about(session.id), world.clock.now())
-          : [],
+        run,
+        unreached: mayRun ? unreachedIn(session, mails, world.clock.now()) : [],
         said: saidIn(query),
         shown: shownState(session, world.clock.now()),
-        mandates: await shownDeputies(world, session),
+        mandates,
         opinions,
         readsOpinions: opinionReader(viewer, session, clusters) !== undefined,
       }),
@@ -104,7 +95,7 @@ const saidIn = (query: URLSearchParams): SessionAct | undefined =>
 export const handler = page({
   name: "show-session",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => Promise.all([sessions().find(id), mailRecords().about(id)]),
+  ahead: ({ params: { id = "" } }) => sessions().find(id),
   run: given(
     { ballotBoxes, clock, mailRecords, nominations, registry, seating, sessions },
     showSession,

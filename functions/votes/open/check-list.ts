@@ -45,11 +45,14 @@ export const checkList =
     { nominations, elsewhere }: Listing,
     { day, ticked }: Looking,
   ): Promise<CheckedList> => {
-    const [candidates, members, campaign, entered] = await Promise.all([
-      candidatesFrom(world)(nominations, ticked),
-      membersWithUnits(world)(body, day, ticked.length > 0),
-      world.registry.campaign(season.campaignId),
+    const [offices, entered] = await Promise.all([
+      world.registry.offices(day),
       world.registry.regulations(),
+    ]);
+    const [candidates, members, campaign] = await Promise.all([
+      candidatesFrom(world)(nominations, ticked),
+      membersWithUnits(world)(body, offices, day, ticked.length > 0),
+      world.registry.campaign(season.campaignId),
     ]);
     const electorate = members.map(({ units, ...member }) => ({
       ...member,
@@ -149,8 +152,12 @@ type Member = Omit<Voter, "recusedFrom"> & { readonly units: readonly Organisati
 /** The members of a body on a day, each with the organisations on whose nominees they may not vote. */
 const membersWithUnits =
   ({ registry }: Pick<World, "registry">) =>
-  async (body: SessionBody, day: LocalDate, asOfficers: boolean): Promise<Member[]> => {
-    const offices = await registry.offices(day);
+  async (
+    body: SessionBody,
+    offices: readonly PersonRole[],
+    day: LocalDate,
+    asOfficers: boolean,
+  ): Promise<Member[]> => {
     const members = await Promise.all(
       membersOf(body, offices).map(async ({ personId, role, organisationId }) => {
         const seats = asOfficers

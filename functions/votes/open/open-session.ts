@@ -9,7 +9,6 @@ import {
   sessions,
 } from "../../adapters/real-world.ts";
 import { given } from "../../frame/given.ts";
-import { readAhead } from "../../frame/once.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../frame/pure/errors.ts";
@@ -46,15 +45,11 @@ export const openSessionRoute =
   ) =>
   async (visit: OpenVisit): Promise<Reply> => {
     const { method, query, form, viewer } = visit;
-    readAhead(() => seenAnyway(world)(query));
     const season = await world.registry.season(query.get("season") ?? "");
     if (!season) throw new NotFound("season");
     const bodies = bodiesOf(viewer, await world.registry.clusters(season.year));
     const body = bodies.find(({ kind }) => kind === query.get("body"));
     if (!body) throw new Forbidden("session");
-    const nobody = { nominations: [], elsewhere: [] };
-    const looking = { day: dayOf(world.clock.now()), ticked: form.getAll("nominations") };
-    readAhead(() => checkList(world)(season, body, nobody, looking));
     if (method === "GET") {
       const desk = { visit, season, body, waiting: await listingFor(world)(season, body) };
       return formPage(world, desk, world.random.id("s"), blank(world, desk), []);
@@ -157,30 +152,8 @@ const formPage = async (
   return show(markup, errors.length > 0 ? 422 : 200);
 };
 
-/** What the form needs, whoever opens it. */
-const seenAnyway =
-  ({ clock, nominations, registry }: Pick<World, "clock" | "nominations" | "registry">) =>
-  async (query: URLSearchParams): Promise<unknown> => {
-    const seasonId = query.get("season") ?? "";
-    const season = registry.season(seasonId);
-    const day = dayOf(clock.now());
-    const year = Number(day.slice(0, 4));
-    return Promise.all([
-      nominations.inStage(
-        seasonId,
-        query.get("body") === "council" ? "council-vote" : "cluster-vote",
-      ),
-      // Clusters vote in the season's year, or early in the next.
-      ...[year, year - 1].map(registry.clusters),
-      season.then((found) => found && registry.campaign(found.campaignId)),
-      registry.offices(day),
-      registry.regulations(),
-    ]);
-  };
-
 export const handler = page({
   name: "open-session",
   for: "signed-in",
-  ahead: ({ query }) => given({ clock, nominations, registry }, seenAnyway)(query),
   run: given({ clock, executions, nominations, random, registry, sessions }, openSessionRoute),
 });

@@ -131,13 +131,13 @@ export const prepareSession =
     const now = world.clock.now();
     const read = readSessionForm(opening.form, now);
     if (read.outcome === "incomplete") return { outcome: "refused", errors: read.errors };
-    const [list, leader] = await Promise.all([
-      checkList(world)(season, body, waiting, {
-        day: dayOf(read.opensAt),
-        ticked: read.form.nominations,
-      }),
-      body.kind === "cluster" ? world.registry.organisation(body.cluster.leader) : undefined,
-    ]);
+    const list = await checkList(world)(season, body, waiting, {
+      day: dayOf(read.opensAt),
+      ticked: read.form.nominations,
+    });
+    // The leader usually has a voter, so the request cache holds it by now.
+    const leader =
+      body.kind === "cluster" ? await world.registry.organisation(body.cluster.leader) : undefined;
     const wanted = new Set(read.form.nominations);
     const candidates = list.fit.filter(({ nominationId }) => wanted.has(nominationId));
     const wrong = listError(wanted, list);

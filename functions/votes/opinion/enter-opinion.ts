@@ -220,8 +220,7 @@ const posted = async (world: OpinionWorld, reading: Reading): Promise<Reply> => 
 export const handler = page({
   name: "enter-opinion",
   for: "signed-in",
-  ahead: ({ params: { id = "", person = "" } }) =>
-    Promise.all([sessions().find(id), opinionScans().of(id, person)]),
+  ahead: ({ params: { id = "" } }) => sessions().find(id),
   run: given(
     {
       ballotBoxes,
