@@ -3,3 +3,14 @@ export const metricNamespace = "SuyTon";
 
 /** The `service` field of log entries and the only dimension of the functions' metrics. */
 export const serviceName = "suy-ton";
+
+/** Counts of errors that a function caught and continued after. */
+export const failureMetrics = [
+  "SweepFailures",
+  "MailFailures",
+  "ResumeFailures",
+  "CheckpointFailures",
+  "FollowUpFailures",
+] as const;
+
+export type FailureMetric = (typeof failureMetrics)[number];

@@ -1,6 +1,7 @@
 import type { Cancellation, Decision } from "../../schemas/decision.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import { NotFound } from "../frame/pure/errors.ts";
+import { reportResumeFailure } from "../frame/report-failure.ts";
 import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { World } from "../world.ts";
 
@@ -54,13 +55,14 @@ const released = async (
  */
 export const resumeDecision =
   ({ executions }: Pick<World, "executions">) =>
-  async ({ state, resumed, taskToken }: Decision): Promise<void> => {
+  async ({ id, state, resumed, taskToken }: Decision): Promise<void> => {
     if (resumed || taskToken === undefined) return;
     if (state !== "approved" && state !== "cancelled") return;
     try {
       await executions.resume(taskToken, { outcome: state });
-    } catch {
+    } catch (error) {
       // What was recorded is safe; nothing is lost but time.
+      reportResumeFailure(error, id);
     }
   };
 

@@ -1,5 +1,6 @@
 import type { Head } from "../../schemas/checkpoint.ts";
 import { canonical, chainStart } from "./pure/audit-chain.ts";
+import { reportFailure } from "./report-failure.ts";
 import type { World } from "../world.ts";
 
 const tries = 8;
@@ -35,7 +36,11 @@ export const sealHeads =
 export const sealHeadsNow = async (world: Parameters<typeof sealHeads>[0]): Promise<void> => {
   try {
     await sealHeads(world)();
-  } catch {
-    // Within the hour.
+  } catch (error) {
+    // The hourly run writes it.
+    reportFailure(error, {
+      metric: "CheckpointFailures",
+      operation: "Write audit checkpoint",
+    });
   }
 };

@@ -3,6 +3,7 @@ import type { Nomination, StageOutcome } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
 import { NotFound } from "../frame/pure/errors.ts";
+import { reportResumeFailure } from "../frame/report-failure.ts";
 import { retryOnConflict } from "../frame/retry-on-conflict.ts";
 import type { NominationChange, Resumed, World } from "../world.ts";
 
@@ -43,9 +44,12 @@ export const answerStage =
  */
 export const resumeAnswered =
   ({ executions }: Pick<World, "executions">) =>
-  async ({ taskToken, answer }: StageRecord): Promise<Resumed | "unheard"> => {
+  async ({ nominationId, taskToken, answer }: StageRecord): Promise<Resumed | "unheard"> => {
     if (answer === undefined || taskToken === undefined) return "already-gone";
-    return executions.resume(taskToken, answer).catch(() => "unheard");
+    return executions.resume(taskToken, answer).catch((error: unknown) => {
+      reportResumeFailure(error, nominationId);
+      return "unheard";
+    });
   };
 
 const recorded = (

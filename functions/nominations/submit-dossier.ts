@@ -7,6 +7,7 @@ import { dayOf } from "../frame/pure/dates.ts";
 import { NotFound, StaleWrite } from "../frame/pure/errors.ts";
 import { isListed } from "../frame/pure/listed.ts";
 import { actorIn } from "../frame/pure/permissions.ts";
+import { reportFailure } from "../frame/report-failure.ts";
 import type { Registry, World } from "../world.ts";
 import { resumeAnswered } from "./answer-stage.ts";
 import { listOf } from "./by-sheet/people-list.rules.ts";
@@ -69,12 +70,20 @@ export const submitDossier =
     if (done.outcome === "submitted" || done.outcome === "already") {
       // The submission is safe by now: what fails here is made good by the sweep, and must not look
       // like a loss.
-      await Promise.allSettled([
+      const results = await Promise.allSettled([
         goOn(world, done.nomination),
         done.written
           ? world.mailer.sendWritten(...done.written)
           : receipts(world)(done.nomination).then((mails) => world.mailer.send(...mails)),
       ]);
+      for (const result of results) {
+        if (result.status === "fulfilled") continue;
+        reportFailure(result.reason, {
+          metric: "FollowUpFailures",
+          operation: "Follow up submission",
+          recordId: done.nomination.id,
+        });
+      }
     }
     return done;
   };

@@ -3,6 +3,7 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Answer, Session, Voter } from "../../schemas/session.ts";
 import { NotFound } from "../frame/pure/errors.ts";
+import { reportFailure, reportResumeFailure } from "../frame/report-failure.ts";
 import type { CastOutcome, World } from "../world.ts";
 
 /** The receipt of a ballot that now lies in the box, or why it does not. */
@@ -60,8 +61,13 @@ const sealCast = async (
 ): Promise<void> => {
   try {
     await castSeals.add(id, round, personId, clock.now());
-  } catch {
+  } catch (error) {
     // The next checkpoint holds at least how many have voted.
+    reportFailure(error, {
+      metric: "CheckpointFailures",
+      operation: "Sign record of ballot",
+      recordId: id,
+    });
   }
 };
 
@@ -95,7 +101,8 @@ export const endWhenFull =
       if (session?.state !== "open" || session.round !== round) return;
       if (session.taskToken === undefined) return;
       await executions.resume(session.taskToken, { outcome: "all-voted" });
-    } catch {
+    } catch (error) {
       // Nothing is lost: the workflow counts at the closing time.
+      reportResumeFailure(error, sessionId);
     }
   };

@@ -113,7 +113,7 @@ module.exports = {
       [
         ...pure,
         "^functions/world\\.ts$",
-        "^functions/frame/(once|setting|retry-on-conflict|mails/.*)\\.ts$",
+        "^functions/frame/(once|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
         "^functions/adapters/",
         "node_modules/",
         node,

@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
+import { reportFailure } from "../../functions/frame/report-failure.ts";
+import { failureMetrics } from "../../schemas/metrics.ts";
+import { captureLog } from "../support/captured-log.ts";
 import { inWords, synthesised } from "./synthesised.ts";
 
 const { resources } = synthesised();
@@ -47,6 +50,32 @@ describe("alarms", () => {
       FilterPattern: '{ $.status = "429" }',
       MetricTransformations: [{ MetricNamespace: Namespace, MetricName, MetricValue: "1" }],
     });
+  });
+
+  it.each(failureMetrics)("watch %s exactly as the functions publish it", (metric) => {
+    const lines = captureLog();
+    reportFailure(new Error("broken"), { metric, operation: "Test" });
+    const published = lines.find((line) => "_aws" in line);
+    expect(published).toMatchObject({
+      _aws: {
+        CloudWatchMetrics: [
+          { Namespace: "SuyTon", Dimensions: [["service"]], Metrics: [{ Name: metric }] },
+        ],
+      },
+      service: "suy-ton",
+      [metric]: 1,
+    });
+
+    const watching = alarm(metric === "SweepFailures" ? metric : "BackgroundFailures");
+    const summed = watching["Metrics"] as { MetricStat?: { Metric: object } }[] | undefined;
+    expect(watching).toMatchObject({ Threshold: 0, EvaluationPeriods: 1 });
+    expect(summed?.map(({ MetricStat }) => MetricStat?.Metric) ?? [watching]).toContainEqual(
+      expect.objectContaining({
+        Namespace: "SuyTon",
+        MetricName: metric,
+        Dimensions: [{ Name: "service", Value: "suy-ton" }],
+      }),
+    );
   });
 
   it.each(schedules)("fire when $name misses two runs", ({ name, schedule }) => {

@@ -199,7 +199,7 @@ it("goes without a single failure, neither of a function nor of a page", async (
       readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
     ),
   );
-  expect(functions).toContain('\\"code\\":\\"finished\\"');
+  expect(functions).toContain("Invocation finished");
   expect(functions.split("\n").filter((line) => /"level":"ERROR"|failed/.test(line))).toEqual([]);
   const wrong = requests.split("\n").filter((line) => /"status":[45]/.test(line));
   // Whoever opens a session looks first whether it is there.

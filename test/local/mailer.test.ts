@@ -23,6 +23,7 @@ import { virtualClock } from "../../infra/local/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
 import { product } from "../../infra/local/product.ts";
 import { linkPlace, MailRecord, type Mail } from "../../schemas/mail.ts";
+import { captureLog } from "../support/captured-log.ts";
 import { embeddedStores } from "../support/embedded-stores.ts";
 
 const clock = virtualClock(0);
@@ -229,6 +230,23 @@ describe("the mailer", () => {
     silent.close();
     expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
     expect(await recordOf("unanswered-mail")).toMatchObject({ state: "sent" });
+  });
+
+  it("logs and counts a rejected email by its record, without the recipient", async () => {
+    const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
+    const refused = await refusingSes(url!, () => "MessageRejected");
+    const lines = captureLog();
+    const about = ["y-lan", "n-0123456789abcdef"];
+    process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
+    await mailerAt(() => "2022-10-10T01:00:00.000Z").send({ ...aMail("rejected-y-lan"), about });
+    process.env["AWS_ENDPOINT_URL_SESV2"] = url;
+    refused.close();
+    expect(lines).toMatchObject([
+      { level: "ERROR", recordId: "n-0123456789abcdef", error: { name: "MessageRejected" } },
+      { MailFailures: 1 },
+    ]);
+    expect(JSON.stringify(lines)).not.toMatch(/y-lan|Y Lan|kon-tum/u);
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
   });
 
   it("lets a mail that nobody takes keep none of the others waiting, and gives up in the end", async () => {

@@ -12,6 +12,7 @@ import type { Mailer } from "../../world.ts";
 import { type LinkMaking, mailWithLink, withSecret } from "../dynamo-links.ts";
 import { keys, lists } from "../keys.ts";
 import { mailPut, waitingRecord } from "./kept-mail.ts";
+import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { Write } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -81,6 +82,7 @@ export const sesMailer = (
         await sleep(randomInt(500, 1500));
         return post(mail, tried + 1);
       }
+      reportMailFailure(error, mail);
       // A refusal is about this mail, or this account; anything else may be over soon.
       const refused = error instanceof Error && error.name === "MessageRejected";
       if (!refused) restsUntil = after(clock.now(), secondsToRest);
@@ -168,11 +170,9 @@ export const sesMailer = (
     },
 
     sendWritten: async (...mails) => {
-      const gone = fewAtOnce(mails, (mail) => leave(mail, clock.now()), 5);
-      return gone.then(
-        (all) => all.every(Boolean),
-        () => false,
-      );
+      const send = (mail: Mail) =>
+        leave(mail, clock.now()).catch((error: unknown) => reportMailFailure(error, mail));
+      return (await fewAtOnce(mails, send, 5)).every(Boolean);
     },
 
     sendWaiting: async (asWanted) => {
@@ -181,9 +181,7 @@ export const sesMailer = (
         ...{ index: "byDue", partition: lists.dueOf("MAILS") },
       });
       // One that cannot be read keeps none of the others waiting, and neither does one that fails.
-      const waiting = listed
-        .flatMap((item) => MailRecord.safeParse(item).data ?? [])
-        .filter(({ at }) => at <= clock.now());
+      const waiting = listed.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());
       const sendAgain = async ({ id, at }: MailRecord): Promise<boolean> => {
         const { state, waiting: mail } = (await find(id)) ?? {}; // The list may lag behind.
         if (state !== "pending" || !mail) return true;
@@ -196,7 +194,9 @@ export const sesMailer = (
         return true;
       };
       const due = waiting.filter(({ at }) => at < left);
-      const gone = await fewAtOnce(due, (record) => sendAgain(record).catch(() => false), 5);
+      const retry = (record: MailRecord) =>
+        sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
+      const gone = await fewAtOnce(due, retry, 5);
       return gone.filter(Boolean).length;
     },
   };

@@ -17,6 +17,7 @@ import { Forbidden, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { reportFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { rowsOf } from "../desk-rows.ts";
 import { giveReview, reviewingSeats } from "../give-review.ts";
@@ -137,9 +138,15 @@ const helped = async (
     await giveReview(world)(nomination, stage, read, by);
     return true;
   } catch (error) {
+    if (error instanceof StaleWrite) return false;
+    if (act !== "run") throw error;
     // A workflow that still cannot go on stays on the board.
-    if (act === "run" || error instanceof StaleWrite) return false;
-    throw error;
+    reportFailure(error, {
+      metric: "ResumeFailures",
+      operation: "Restart workflow",
+      recordId: nomination.id,
+    });
+    return false;
   }
 };
 

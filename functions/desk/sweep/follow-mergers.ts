@@ -18,60 +18,54 @@ import {
   nominationOf,
   seatToday,
 } from "./mergers.rules.ts";
+import type { SweepSteps } from "./sweep-steps.ts";
 
 type Following = Pick<
   World,
   "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
-/** What follows for open nominations, and how often something has to be tried again. */
-type Followed = {
-  /** Answers with them as they stand afterwards. */
-  readonly bring: (open: readonly Nomination[]) => Promise<readonly Nomination[]>;
-  readonly failed: () => number;
-};
+/** Moves open nominations to the successor alliances and returns them as saved. */
+type ApplyMergers = (open: readonly Nomination[]) => Promise<readonly Nomination[]>;
 
 /**
  * Brings everything that merged alliances had to those in their place: seats, cooperatives, clusters and
  * nominations. A vote that has begun ends with those who were invited, so what votes comes when it is over.
  * Every write can be repeated, and an alliance is looked at until nothing is left there.
  */
-export const followMergers = (world: Following) => async (): Promise<Followed> => {
-  const today = dayOf(world.clock.now());
-  const alliances = await world.registry.alliances();
-  const heirs = heirsOn(alliances, today);
-  if (heirs.size === 0) return { bring: (open) => Promise.resolve(open), failed: () => 0 };
-  let failed = 0;
-  const orElse = async <Answer>(work: Promise<Answer>, otherwise: Answer): Promise<Answer> => {
-    try {
-      return await work;
-    } catch {
-      failed += 1; // Its turn comes again.
-      return otherwise;
-    }
-  };
+export const followMergers =
+  (world: Following) =>
+  async ({ attempt }: SweepSteps): Promise<ApplyMergers> => {
+    const today = dayOf(world.clock.now());
+    const alliances = await world.registry.alliances();
+    const heirs = heirsOn(alliances, today);
+    if (heirs.size === 0) return (open) => Promise.resolve(open);
 
-  const left = alliances.filter(({ id, followed }) => heirs.has(id) && followed !== true);
-  if (left.length > 0) {
-    const voting = await clusterVotes(world);
-    const clustersFollowed = await orElse(followClusters(world, heirs, voting), false);
-    const known = new Map(alliances.map((one) => [one.id, one]));
-    for (const heir of new Set(left.flatMap(({ id }) => heirs.get(id) ?? []))) {
-      const before = lineOf(heir.id, known).filter((one) => left.includes(one));
-      const all = await orElse(followAlliances(world, heir, before, voting), false);
-      if (all && clustersFollowed) {
-        await world.registry.follow(before.map((one) => ({ ...one, followed: true })));
+    const left = alliances.filter(({ id, followed }) => heirs.has(id) && followed !== true);
+    if (left.length > 0) {
+      const voting = await clusterVotes(world);
+      const clustersFollowed = await attempt("Apply mergers to clusters", () =>
+        followClusters(world, heirs, voting),
+      );
+      const known = new Map(alliances.map((one) => [one.id, one]));
+      for (const heir of new Set(left.flatMap(({ id }) => heirs.get(id) ?? []))) {
+        const before = lineOf(heir.id, known).filter((one) => left.includes(one));
+        const all = await attempt(
+          "Apply merger to alliance",
+          () => followAlliances(world, heir, before, voting),
+          heir.id,
+        );
+        if (all && clustersFollowed) {
+          await world.registry.follow(before.map((one) => ({ ...one, followed: true })));
+        }
       }
     }
-  }
-  return {
-    bring: (open) =>
-      fewAtOnce(open, (nomination) =>
-        orElse(bringNomination(world, heirs)(nomination), nomination),
-      ),
-    failed: () => failed,
+    return (open) =>
+      fewAtOnce(open, async (nomination) => {
+        const apply = () => bringNomination(world, heirs)(nomination);
+        return (await attempt("Apply merger to nomination", apply, nomination.id)) ?? nomination;
+      });
   };
-};
 
 const clusterVotes = async ({ sessions }: Pick<World, "sessions">): Promise<Session[]> => {
   const heads = (await sessions.unfinished()).filter(({ body }) => body === "cluster");

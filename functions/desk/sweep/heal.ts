@@ -8,6 +8,7 @@ import { StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { secondsFor } from "../../frame/pure/working-days.ts";
 import type { World } from "../../world.ts";
+import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 /**
  * Brings sessions and their workflows together again: one without a workflow gets one, from where it
@@ -15,15 +16,12 @@ import type { World } from "../../world.ts";
  * is complete needs no healing: its workflow counts at the closing time.
  */
 export const healSessions =
-  (world: Pick<World, "clock" | "executions" | "sessions">) => async (): Promise<number> => {
+  (world: Pick<World, "clock" | "executions" | "sessions">) =>
+  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
     const unfinished = await world.sessions.unfinished();
-    const healed = await fewAtOnce(unfinished, async ({ id }) => {
-      try {
-        return await healSession(world, id);
-      } catch {
-        return false; // One that cannot be helped does not stop the others; its turn comes again.
-      }
-    });
+    const healed = await fewAtOnce(unfinished, ({ id }) =>
+      attempt("Reconcile session", () => healSession(world, id), id),
+    );
     return healed.filter(Boolean).length;
   };
 
@@ -67,15 +65,13 @@ const resumed = async (
  */
 export const healDecisions =
   (world: Pick<World, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
-  async (): Promise<number> => {
+  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
     const open = await world.decisions.unfinished();
-    const healed = await fewAtOnce(open, async (decision) => {
-      try {
-        return (await cancelIfNobodyLeft(world)(decision.id)) || (await movedOn(world, decision));
-      } catch {
-        return false; // One that cannot be helped does not stop the others; its turn comes again.
-      }
-    });
+    const reconcile = async (decision: Decision) =>
+      (await cancelIfNobodyLeft(world)(decision.id)) || movedOn(world, decision);
+    const healed = await fewAtOnce(open, (decision) =>
+      attempt("Reconcile decision", () => reconcile(decision), decision.id),
+    );
     return healed.filter(Boolean).length;
   };
 

@@ -2,7 +2,6 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
 import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/steps.ts";
 import {
   clock,
@@ -20,25 +19,24 @@ import {
   stalls,
   standings,
 } from "../../adapters/real-world.ts";
-import { askAlliances } from "../../campaigns/ask-alliances.ts";
 import { given } from "../../frame/given.ts";
-import { after, dayOf, endOfDay } from "../../frame/pure/dates.ts";
+import { log } from "../../frame/logger.ts";
+import { after } from "../../frame/pure/dates.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { isWorkingHour, workingDaysBetween } from "../../frame/pure/working-days.ts";
 import { step } from "../../frame/step.ts";
 import { tellHolders, tellReaders } from "../../nominations/tell-today.ts";
 import { urgencyOf } from "../../nominations/waiting/waiting.rules.ts";
 import type { Run, World } from "../../world.ts";
-import { askKeepers } from "../ask-keepers.ts";
 import { seatKey } from "../desk.rules.ts";
 import { healNomination, type Healed, type Standing } from "../heal-nomination.ts";
-import { settleUnit } from "../settle-unit.ts";
 import { countStandings } from "./count-standings.ts";
 import { followMergers } from "./follow-mergers.ts";
 import { healDecisions, healSessions } from "./heal.ts";
 import { noteStalls } from "./note-stalls.ts";
 import { passToCluster } from "./pass-to-cluster.ts";
+import { remindOfPledges, remindOfUnits } from "./registry-reminders.ts";
 import { stillWanted } from "./still-wanted.ts";
+import { sweepSteps } from "./sweep-steps.ts";
 
 /** How long one run looks at nominations; the next one goes on from there. */
 const secondsOfNominations = 120;
@@ -74,69 +72,73 @@ export const sweepDeadlines =
     >,
   ) =>
   async (): Promise<SweepDeadlinesOutput> => {
-    // A list that counts and whose sender has left before all of it was written.
-    await world.registrySheets.writeOn(secondsOfLists).catch(() => 0);
-    // First, since a link that somebody waits for matters more than what is nearly due.
-    const mails = await world.mailer.sendWaiting(stillWanted(world)).catch(() => 0);
-    const followed = await followMergers(world)();
+    const steps = sweepSteps();
+    const { attempt } = steps;
+    // An accepted spreadsheet whose upload request ended before all rows were written.
+    await attempt("Write registry sheets", () => world.registrySheets.writeOn(secondsOfLists));
+    // Early, because a link that someone is waiting for matters more than a reminder.
+    const mails = await attempt("Send waiting emails", () =>
+      world.mailer.sendWaiting(stillWanted(world)),
+    );
+    const applyMergers = await followMergers(world)(steps);
     const unfinished = await world.sessions.unfinished();
-    const units = await remindOfUnits(world).catch(() => ["failed" as const]);
-    const pledges = await remindOfPledges(world).catch(() => ["failed" as const]);
+    const units = await attempt("Remind of join requests", () => remindOfUnits(world, steps));
+    const pledges = await attempt("Remind of pledges", () => remindOfPledges(world));
     const pass = passToCluster(world, unfinished);
-    // Without the list a workflow that gave up is found as soon as it leaves something undone.
-    const gaveUp = await world.executions.gaveUp("nomination").catch(() => () => false);
-    await world.mailRecords.makeGood().catch(() => undefined);
-    const note = await noteStalls(world)(unfinished).catch(() => undefined);
-    const outcomes: (Healed | "failed" | "reminded")[] = [];
-    // The desk may have to see to what others hold.
+    // Without this list, a failed workflow is still found once it leaves something undone.
+    const gaveUp = await attempt("List failed workflows", () =>
+      world.executions.gaveUp("nomination"),
+    );
+    await attempt("Reconcile undelivered emails", () => world.mailRecords.makeGood());
+    const note = await attempt("Load stalls", () => noteStalls(world)(unfinished));
+    const outcomes: (Healed | undefined)[] = [];
+    // The desk may have to act on what others hold.
     const holding = new Map([[seatKey(desk), desk]]);
     const ends = after(world.clock.now(), secondsOfNominations);
     const counting = countStandings(world);
+    const reconcile = async (standing: Standing): Promise<Healed> => {
+      const healed = await healNomination(world)(standing);
+      const passed = healed === "sound" ? await pass(standing) : undefined;
+      const holder = passed ?? toldOf(standing, world.clock.now());
+      if (holder) holding.set(seatKey(holder), holder);
+      return healed;
+    };
     await world.nominations.sweep(async (part, place) => {
-      await counting.see(part, place).catch(() => undefined);
-      const mine = await standingsOf(world, await followed.bring(part), gaveUp);
+      await attempt("Count waiting nominations", () => counting.see(part, place));
+      const mine = await standingsOf(world, await applyMergers(part), gaveUp ?? (() => false));
       const done = await fewAtOnce(mine, (standing) =>
-        unlessItFails(async () => {
-          const healed = await healNomination(world)(standing);
-          const passed = healed === "sound" ? await pass(standing) : undefined;
-          const holder = passed ?? toldOf(standing, world.clock.now());
-          if (holder) holding.set(seatKey(holder), holder);
-          return healed;
-        }),
+        attempt("Reconcile nomination", () => reconcile(standing), standing.nomination.id),
       );
       outcomes.push(...done);
       const looked = mine.map(({ nomination, stage }, at) => ({
-        ...{ nomination, stage },
-        adrift: done[at] === "failed" || (done[at] === "restarted" && isOftenAnew(nomination)),
+        nomination,
+        stage,
+        adrift: done[at] === undefined || (done[at] === "restarted" && isOftenAnew(nomination)),
       }));
-      // What is not noted now is noted the next time.
-      await note?.(looked).catch(() => undefined);
+      if (note) await attempt("Record stalls", () => note(looked));
       return world.clock.now() > ends;
     });
-    await counting.keep().catch(() => undefined);
-    // One mail for all that waits there, so after everything is where it belongs.
-    const told = [
-      ...(await fewAtOnce([...holding.values()], (seat) =>
-        unlessItFails(() => tellHolders(world)(seat)),
-      )),
-      await unlessItFails(tellReaders(world)),
-    ];
-    const count = (outcome: (typeof outcomes)[number]) =>
-      [...outcomes, ...units, ...pledges, ...told].filter((one) => one === outcome).length;
-    return {
+    await attempt("Store waiting counts", counting.keep);
+    // Each person gets one email for everything, so this comes after all nominations have moved.
+    const holders = await fewAtOnce([...holding.values()], (seat) =>
+      attempt(`Notify ${seat.role}`, () => tellHolders(world)(seat), seat.organisationId),
+    );
+    const readers = await attempt("Notify readers", tellReaders(world));
+    const count = (outcome: Healed) => outcomes.filter((one) => one === outcome).length;
+    const reminders = [units, pledges, ...holders, readers];
+    const totals = {
       looked: outcomes.length,
-      reminded: told.reduce<number>(
-        (sum, one) => (one === "failed" ? sum : sum + one),
-        count("reminded"),
-      ),
+      reminded: reminders.reduce<number>((sum, sent) => sum + (sent ?? 0), 0),
       resumed: count("resumed"),
       started: count("started"),
       restarted: count("restarted"),
-      sessions: await healSessions(world)(),
-      decisions: await healDecisions(world)(),
-      mails,
-      failed: count("failed") + followed.failed(),
+      sessions: await healSessions(world)(steps),
+      decisions: await healDecisions(world)(steps),
+      mails: mails ?? 0,
     };
+    const failures = steps.failureCount();
+    log(failures > 0 ? "warn" : "info", "Sweep totals", { ...totals, failures });
+    return { ...totals, failed: failures };
   };
 
 /** A workflow that gives up again and again does not mend by being started once more. */
@@ -147,40 +149,6 @@ const toldOf = ({ nomination, stage }: Standing, now: Instant): Seat | undefined
   if (!stage || stage.answer || stage.kind === "signature") return undefined;
   const knows = stage.kind === "revision" && urgencyOf({ nomination, stage }, now) === "open";
   return knows ? undefined : stage.holder;
-};
-
-/** Asks again about cooperatives that want to be on record, and ends what an answer began. */
-const remindOfUnits = async (
-  world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
-) =>
-  fewAtOnce(await world.registry.joining(), (unit) =>
-    unlessItFails(async () => {
-      const { joining } = unit;
-      if (!joining || joining.answer) {
-        await settleUnit(world)(unit);
-        return "sound";
-      }
-      const occasion = dueReminder({ due: joining.due }, world.clock.now());
-      const asker = await world.registry.person(joining.personId);
-      if (occasion === undefined || !asker) return "sound";
-      await world.mailer.send(...(await askKeepers(world)(unit, asker, occasion)));
-      return "reminded";
-    }),
-  );
-
-/** Asks alliances again that have not pledged, in the last days of a campaign's registration. */
-const remindOfPledges = async (
-  world: Pick<World, "clock" | "mailer" | "publicUrl" | "registry">,
-) => {
-  const now = world.clock.now();
-  const open = (await world.registry.campaignYears()).filter(({ until }) => dayOf(now) <= until);
-  const reminded = await fewAtOnce(open, async (year) => {
-    const name = dueReminder({ due: endOfDay(year.until) }, now, daysToPledge);
-    const mails = name === undefined ? [] : await askAlliances(world)(year, { name, again: true });
-    await world.mailer.send(...mails);
-    return mails.map(() => "reminded" as const);
-  });
-  return reminded.flat();
 };
 
 const standingsOf = async (
@@ -195,33 +163,6 @@ const standingsOf = async (
     stage: stageOf.get(`${nomination.id} ${nomination.visit}`),
     gaveUp: gaveUp(nomination),
   }));
-};
-
-const unlessItFails = async <Outcome>(
-  work: () => Promise<Outcome>,
-): Promise<Outcome | "failed"> => {
-  try {
-    return await work();
-  } catch {
-    // Counted, and tried again at its next turn.
-    return "failed";
-  }
-};
-
-/** Working days before the end of a registration, which takes longer than an answer. */
-const daysToPledge = 3;
-
-/**
- * Names today's reminder of a wait, when one is due: from so many working days before its due date on,
- * once every working day. The name is the same all day, so that a repeat is recognised.
- */
-const dueReminder = (
-  { due, answer }: Pick<StageRecord, "due"> & Partial<Pick<StageRecord, "answer">>,
-  now: Instant,
-  daysBefore = 1,
-): string | undefined => {
-  if (answer || !isWorkingHour(now) || workingDaysBetween(now, due) > daysBefore) return undefined;
-  return `d${dayOf(now).replaceAll("-", "")}`;
 };
 
 export const handler = step({

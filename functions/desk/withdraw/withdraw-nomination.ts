@@ -14,6 +14,7 @@ import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { answerStage, resumeAnswered } from "../../nominations/answer-stage.ts";
 import { findEditable } from "../../nominations/find-nomination.ts";
+import { reportFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
@@ -97,7 +98,13 @@ export const withdrawDossier =
     await world.links.void(nominationId, "withdrawn");
     if (nomination.decisionId !== undefined) {
       // A decision over this nomination alone has nothing left to sign; what fails here, the sweep does.
-      await cancelIfNobodyLeft(world)(nomination.decisionId).catch(() => false);
+      await cancelIfNobodyLeft(world)(nomination.decisionId).catch((error: unknown) => {
+        reportFailure(error, {
+          metric: "FollowUpFailures",
+          operation: "Cancel empty decision",
+          recordId: nomination.decisionId,
+        });
+      });
     }
     return {
       outcome: answered.outcome === "recorded" ? "withdrawn" : "already",

@@ -8,6 +8,7 @@ import { InvalidInput, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { maybeOnePerson } from "../../frame/pure/same-person.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { reportFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { isKept } from "../organisations/organisation.rules.ts";
 import { AdmitPage, AdmittedPage, type AdmitView } from "./admit.page.tsx";
@@ -160,7 +161,13 @@ const confirm = async (
   );
   await world.mailer.sendWritten(...mails);
   // The answer is safe by now: what fails here is made good by the sweep.
-  await Promise.allSettled([settleUnit(world)(done.unit)]);
+  await settleUnit(world)(done.unit).catch((error: unknown) => {
+    reportFailure(error, {
+      metric: "FollowUpFailures",
+      operation: "Complete join request",
+      recordId: done.unit.id,
+    });
+  });
 };
 
 const toldAsker = ({ publicUrl }: Answering, done: Parameters<typeof unitAnswered>[0]): Mail[] => {

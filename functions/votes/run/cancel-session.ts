@@ -7,6 +7,7 @@ import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { reportResumeFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { endCancelled } from "../alter-session.ts";
 import { findRunSession } from "../find-session.ts";
@@ -110,12 +111,13 @@ const intend = async (
 
 const ended = async (
   { executions }: Pick<World, "executions">,
-  { taskToken }: Session,
+  { id, taskToken }: Session,
 ): Promise<"cancelled"> => {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "cancelled" });
-  } catch {
+  } catch (error) {
     // The end is recorded; the sweep lets the workflow go on.
+    reportResumeFailure(error, id);
   }
   return "cancelled";
 };

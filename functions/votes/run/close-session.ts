@@ -11,6 +11,7 @@ import {
 import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { reportResumeFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { moveClosing } from "../alter-session.ts";
 import { findRunSession } from "../find-session.ts";
@@ -79,12 +80,13 @@ const closeEarly =
 
 const resumed = async (
   { executions }: Pick<World, "executions">,
-  { taskToken }: Session,
+  { id, taskToken }: Session,
 ): Promise<"closed"> => {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
-  } catch {
+  } catch (error) {
     // A repeat resumes it, and so does the closing time that was set at first.
+    reportResumeFailure(error, id);
   }
   return "closed";
 };

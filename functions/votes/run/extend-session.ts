@@ -6,6 +6,7 @@ import { given } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { after, dayOf, secondsBetween } from "../../frame/pure/dates.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { reportResumeFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { moveClosing } from "../alter-session.ts";
 import { findRunSession } from "../find-session.ts";
@@ -99,15 +100,16 @@ const extendSession =
 
 const resumed = async (
   { executions, clock }: Pick<World, "clock" | "executions">,
-  { taskToken, closesAt }: Session,
+  { id, taskToken, closesAt }: Session,
 ): Promise<"extended"> => {
   try {
     if (taskToken !== undefined) {
       const secondsToAnswer = secondsBetween(clock.now(), closesAt);
       await executions.resume(taskToken, { outcome: "extended", secondsToAnswer });
     }
-  } catch {
+  } catch (error) {
     // The box stays open until the new time, and the workflow finds it so.
+    reportResumeFailure(error, id);
   }
   return "extended";
 };

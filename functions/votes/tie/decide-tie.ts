@@ -18,6 +18,7 @@ import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { reportResumeFailure } from "../../frame/report-failure.ts";
 import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 import { lastTie } from "../results.rules.ts";
@@ -99,8 +100,9 @@ const settleTie =
     if (state === "tied" && chairDecision && taskToken !== undefined) {
       try {
         await world.executions.resume(taskToken, { outcome: "settled" });
-      } catch {
+      } catch (error) {
         // The decision is safe; the scheduled sweep resumes the workflow.
+        reportResumeFailure(error, sessionId);
       }
     }
     return settled;

@@ -16,6 +16,12 @@ import { Topic } from "aws-cdk-lib/aws-sns";
 import { EmailSubscription } from "aws-cdk-lib/aws-sns-subscriptions";
 import type { IQueue } from "aws-cdk-lib/aws-sqs";
 import { Construct } from "constructs";
+import {
+  failureMetrics,
+  metricNamespace,
+  serviceName,
+  type FailureMetric,
+} from "../../../schemas/metrics.ts";
 import type { Machine } from "./machines.ts";
 import { scanned } from "./malware-scan.ts";
 import type { ProductFunction } from "./product-functions.ts";
@@ -67,6 +73,16 @@ export class Alarms extends Construct {
       website.throttledRequests.with({ period }),
     );
     for (const [name, productFunction] of functions) this.#missedSchedule(name, productFunction);
+
+    // These errors are caught, so Lambda's Errors metric does not count them either. The period
+    // is the sweep's interval: a fault that lasts keeps the alarm on instead of raising it hourly.
+    this.#above(0, "SweepFailures", "a step of the hourly sweep failed", failures("SweepFailures"));
+    this.#above(
+      0,
+      "BackgroundFailures",
+      "an email, workflow resume, audit checkpoint or follow-up failed",
+      sum(failureMetrics.filter((name) => name !== "SweepFailures").map(failures), failurePeriod),
+    );
 
     // Account-wide metrics: an alarm per function would cost more than all the others together.
     this.#above(0, "Errors", "a function fails; its log says why", ofAllFunctions("Errors"));
@@ -152,11 +168,22 @@ const maxThrottledRequests = 20;
 const ofAllFunctions = (metricName: "Errors" | "Throttles") =>
   new Metric({ namespace: "AWS/Lambda", metricName, period, statistic: "Sum" });
 
-const sum = (metrics: readonly IMetric[]) => {
+const failurePeriod = Duration.hours(1);
+
+const failures = (metricName: FailureMetric) =>
+  new Metric({
+    namespace: metricNamespace,
+    metricName,
+    dimensionsMap: { service: serviceName },
+    period: failurePeriod,
+    statistic: "Sum",
+  });
+
+const sum = (metrics: readonly IMetric[], over = period) => {
   const named = metrics.map((metric, at): [string, IMetric] => [`m${at}`, metric]);
   return new MathExpression({
     expression: named.map(([name]) => `FILL(${name}, 0)`).join(" + "),
     usingMetrics: Object.fromEntries(named),
-    period,
+    period: over,
   });
 };

@@ -1,0 +1,40 @@
+import { log } from "../../frame/logger.ts";
+import { StaleWrite } from "../../frame/pure/errors.ts";
+import { reportFailure } from "../../frame/report-failure.ts";
+
+/** Runs the steps of one sweep so that a failure in one does not stop the others. */
+export type SweepSteps = {
+  /** Resolves to the step's result, or to undefined after logging and counting its error. */
+  readonly attempt: <Result>(
+    operation: string,
+    run: () => Promise<Result>,
+    recordId?: string,
+  ) => Promise<Result | undefined>;
+  readonly failureCount: () => number;
+};
+
+/** Starts counting failed steps from zero. The next sweep retries whatever failed. */
+export const sweepSteps = (): SweepSteps => {
+  let failureCount = 0;
+  return {
+    attempt: async (operation, run, recordId) => {
+      try {
+        return await run();
+      } catch (error) {
+        failureCount += 1;
+        if (error instanceof StaleWrite) {
+          // A user changed the record during the sweep. That is expected and must raise no alarm.
+          log("warn", `${operation} lost to a concurrent write`, { recordId }, error);
+        } else {
+          reportFailure(error, {
+            metric: "SweepFailures",
+            operation,
+            recordId,
+          });
+        }
+        return undefined;
+      }
+    },
+    failureCount: () => failureCount,
+  };
+};

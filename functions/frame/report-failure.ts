@@ -1,0 +1,44 @@
+import { Metrics, MetricUnit } from "@aws-lambda-powertools/metrics";
+import { metricNamespace, serviceName, type FailureMetric } from "../../schemas/metrics.ts";
+import { log } from "./logger.ts";
+import { once } from "./once.ts";
+
+type Failure = {
+  readonly metric: FailureMetric;
+  /** What was attempted, such as "Resume session workflow". */
+  readonly operation: string;
+  readonly recordId?: string | undefined;
+};
+
+// Each count is written at once, so it survives an invocation that later times out.
+const metrics = once(
+  () =>
+    new Metrics({
+      namespace: metricNamespace,
+      serviceName,
+      singleMetric: true,
+    }),
+);
+
+/**
+ * Logs and counts an error that the caller catches and continues after.
+ *
+ * @example
+ * } catch (error) {
+ *   reportFailure(error, { metric: "MailFailures", operation: "Send email", recordId: id });
+ * }
+ */
+export const reportFailure = (error: unknown, { metric, operation, recordId }: Failure): void => {
+  const fields = recordId === undefined ? { metric } : { metric, recordId };
+  log("error", `${operation} failed`, fields, error);
+  metrics().addMetric(metric, MetricUnit.Count, 1);
+};
+
+/** Reports that a workflow could not be resumed after its record was saved. */
+export const reportResumeFailure = (error: unknown, recordId: string): void => {
+  reportFailure(error, {
+    metric: "ResumeFailures",
+    operation: "Resume workflow",
+    recordId,
+  });
+};
