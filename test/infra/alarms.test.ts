@@ -52,6 +52,18 @@ describe("alarms", () => {
     });
   });
 
+  it("watch every state machine for failed, timed-out and aborted executions", () => {
+    type Watched = { MetricName: string; Dimensions: [{ Value: unknown }] };
+    const metrics = alarm("WorkflowFailures")["Metrics"] as { MetricStat?: { Metric: Watched } }[];
+    const watched = metrics
+      .flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
+      .map(({ MetricName, Dimensions }) => `${inWords(Dimensions[0].Value)} ${MetricName}`);
+    const expected = ofType("AWS::StepFunctions::StateMachine").flatMap(({ id }) =>
+      ["Failed", "TimedOut", "Aborted"].map((ending) => `<${id}> Executions${ending}`),
+    );
+    expect(watched.sort()).toEqual(expected.sort());
+  });
+
   it.each(failureMetrics)("watch %s exactly as the functions publish it", (metric) => {
     const lines = captureLog();
     reportFailure(new Error("broken"), { metric, operation: "Test" });

@@ -87,18 +87,18 @@ export class Alarms extends Construct {
     // Account-wide metrics: an alarm per function would cost more than all the others together.
     this.#above(0, "Errors", "a function fails; its log says why", ofAllFunctions("Errors"));
     this.#above(0, "Throttles", "a function is held back", ofAllFunctions("Throttles"));
-    for (const [name, { stateMachine }] of machines) {
-      this.#above(
-        0,
-        `${name}Ends`,
-        `an execution of the ${name} machine does not end well`,
-        sum([
+    this.#above(
+      0,
+      "WorkflowFailures",
+      "a workflow execution failed, timed out or was aborted",
+      sum(
+        [...machines.values()].flatMap(({ stateMachine }) => [
           stateMachine.metricFailed({ period }),
           stateMachine.metricTimedOut({ period }),
           stateMachine.metricAborted({ period }),
         ]),
-      );
-    }
+      ),
+    );
     this.#above(
       0,
       "DeadLetters",
