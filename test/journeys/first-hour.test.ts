@@ -84,7 +84,10 @@ it("the list on the first page leads from the first mail to a nomination that it
     host = await started(folder.path, { SEAL_DIR: seal.path, HELP_LINE: "024 1234 5678" });
     expect(host.demo, "invented people come among real ones").toBe(false);
     const admin = visitor(host.url);
-    let page = await admin.send(await admin.open(link), at("/sign-in/code"));
+    // A mail scanner that submits the form as served neither signs in nor uses up the link.
+    const scanned = await admin.send(await admin.open(link), at("/sign-in/code"));
+    expect(scanned.status).toBe(422);
+    let page = await admin.send(scanned, at("/sign-in/code"), { consent: "yes" });
     expect(here(page)).toBe("/registry");
 
     const own = await admin.open(tasksOn(page)[0] ?? "");

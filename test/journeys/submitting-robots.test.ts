@@ -64,6 +64,7 @@ it.each<[keyof Stage["links"], string]>([
       for (const { form, button } of submissionsOf(page)) {
         const refused = await robot.send(page, (one) => one === form, button);
         expect([400, 422], refused.text).toContain(refused.status);
+        if (link === "seat") expect(refused.status).toBe(422);
         if (depth > 1) await submitAll(refused, depth - 1);
       }
     };

@@ -165,6 +165,7 @@ export const agreeWords = catalogue({
     check:
       "Xin hỏi trực tiếp người đang giữ vai trò hoặc người đề nghị, không hỏi qua thư, rằng việc này là thật và địa chỉ của người nhận là đúng.",
     choose: "Ý kiến của ông/bà",
+    unanswered: "Xin chọn đồng ý hoặc không đồng ý.",
     send: "Gửi ý kiến",
     refuse: "Không đồng ý",
     states: {
@@ -354,6 +355,7 @@ export const agreeWords = catalogue({
     check:
       "Ask the present holder or the proposer in person, not by mail, whether this is real and the address of the next holder is right.",
     choose: "Your answer",
+    unanswered: "Choose whether you agree or not.",
     send: "Send the answer",
     refuse: "Do not agree",
     states: {

@@ -80,13 +80,16 @@ export const answerProposal =
     const proof = { challenge: challengeFor(world.digester, token, about), allow };
     const shown = { frame, proposal, ...facts, state, ...(allow.length > 0 && { proof }) };
     const { regulates } = proposal;
-    const proposed = async (unproven: boolean) => {
+    const proposed = async (
+      problem: { readonly unproven?: true; readonly unanswered?: true } = {},
+    ) => {
       const rehearsal = regulates && (await rehearse(world)(regulates, query.get("after") ?? ""));
-      return ProposalPage({ ...shown, rehearsal, unproven });
+      return ProposalPage({ ...shown, rehearsal, ...problem });
     };
-    if (method === "GET") return show(await proposed(false));
+    if (method === "GET") return show(await proposed());
 
     const given = form.getAll("answer").join();
+    if (given === "") return show(await proposed({ unanswered: true }), 422);
     if (given !== "agreed" && given !== "refused") throw new InvalidInput("answer");
     const answered = form.getAll("proof").join();
     if (
@@ -94,7 +97,7 @@ export const answerProposal =
       allow.length > 0 &&
       !(await passkeys.prove(link.personId, answered, proof.challenge))
     ) {
-      return show(await proposed(true), 409);
+      return show(await proposed({ unproven: true }), 409);
     }
     const answer = { given, by: nameOf(voice.person), at: world.clock.now() } as const;
     try {

@@ -3,7 +3,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../frame/parts/button.tsx";
 import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
+import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import {
@@ -35,6 +35,8 @@ type Props = {
   /** What the reader's passkey has to answer, where there is one; and whether it just did not. */
   readonly proof?: AskedProof;
   readonly unproven?: boolean;
+  /** The form was submitted with neither answer chosen. */
+  readonly unanswered?: boolean;
 };
 
 /** Who shall get a deciding seat, and the two answers of a second person; or what became of it. */
@@ -69,8 +71,10 @@ export const ProposalPage = (props: Props) => {
       </Layout>
     );
   }
+  const errors = props.unanswered === true ? [{ field: "answer", message: words.unanswered }] : [];
   return (
     <Layout frame={frame} title={asked.title} {...(proof && { script: "passkey" })}>
+      <ErrorSummary language={language} errors={errors} />
       {props.unproven === true && <PasskeyRefused language={language} />}
       <PageHead
         title={asked.title}
@@ -109,6 +113,7 @@ export const ProposalPage = (props: Props) => {
           name="answer"
           label={words.choose}
           required
+          errors={errors}
           options={[
             { value: "agreed", label: asked.agree },
             { value: "refused", label: words.refuse },

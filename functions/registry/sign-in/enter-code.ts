@@ -2,6 +2,7 @@ import { registry, webSessions } from "../../adapters/real-world.ts";
 import { browserIn } from "../../frame/browser.ts";
 import { given } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
+import { readConsent } from "../../frame/pure/consent.ts";
 import { sameSitePath } from "../../frame/pure/same-site-path.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -21,6 +22,8 @@ export const enterCode =
       ...{ email: form.get("email") ?? "", returnTo: sameSitePath(form.get("to")) },
     };
     if (method === "GET") return show(EnterCodePage(facts));
+    const consent = readConsent(form);
+    if (consent === "missing") return show(EnterCodePage({ ...facts, consent }), 422);
 
     const refuse = async (refused: "code" | "elsewhere" | "tooOften") =>
       show(EnterCodePage({ ...facts, refused }), refused === "tooOften" ? 429 : 422);

@@ -1,10 +1,12 @@
 import { Button, ButtonLink } from "../../frame/parts/button.tsx";
+import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
 import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
 import { HelpLine } from "../../frame/parts/help-line.tsx";
 import { Layout, PageHead } from "../../frame/parts/layout.tsx";
 import { Notice } from "../../frame/parts/notice.tsx";
 import { askingForPasskey } from "../../frame/parts/passkey-fields.tsx";
 import { SignInForm } from "../../frame/parts/sign-in-form.tsx";
+import type { Consent } from "../../frame/pure/consent.ts";
 import type { Frame } from "../../frame/pure/frame.ts";
 import { homeWords } from "../../frame/site/home.words.ts";
 import { passkeyWords } from "../../frame/words/passkey.words.ts";
@@ -37,12 +39,13 @@ type CodeProps = Props & {
   /** Whether this browser has ever asked for a code. */
   readonly askedHere: boolean;
   readonly typed?: string;
+  readonly consent?: Consent;
   readonly refused?: "code" | "elsewhere" | "tooOften";
 };
 
 /** Takes the code. The same page for everybody, whether or not a mail was sent. */
 export const EnterCodePage = (props: CodeProps) => {
-  const { frame, email, askedHere, typed = "", refused } = props;
+  const { frame, email, askedHere, typed = "", refused, consent = "asked" } = props;
   const { language } = frame;
   const words = signInWords[language];
   const byLink = isLongSecret(typed) && refused === undefined;
@@ -50,7 +53,7 @@ export const EnterCodePage = (props: CodeProps) => {
     return <ElsewherePage frame={frame} code={typed} />;
   }
   const message = refused === "tooOften" ? words.errors.codesTooOften : words.errors.code;
-  const errors = refused ? [{ field: "code", message }] : [];
+  const errors = refused ? [{ field: "code", message }] : consentErrors(consent, language);
   const lead = byLink ? words.linkLead : email === "" ? words.codeLead : words.sent(email);
   return (
     <Layout frame={frame} title={byLink ? words.title : words.codeTitle}>
@@ -59,7 +62,10 @@ export const EnterCodePage = (props: CodeProps) => {
       <form method="post" action="/sign-in/code">
         <Kept {...props} />
         {byLink ? (
-          <input type="hidden" name="code" value={typed} />
+          <>
+            <input type="hidden" name="code" value={typed} />
+            <ConsentField language={language} label={words.consent} consent={consent} />
+          </>
         ) : (
           <TextField
             language={language}

@@ -12,7 +12,8 @@ export const signInWords = catalogue({
     codeHint:
       "Ví dụ: 1234-5678. Mã dùng được một lần, trong mười phút, ở chính trình duyệt này. Có nhiều thư thì mã nào cũng được.",
     comeIn: "Đăng nhập",
-    linkLead: "Bấm nút để đăng nhập. Đường dẫn này dùng được một lần.",
+    linkLead: "Đánh dấu ô dưới đây rồi bấm nút để đăng nhập. Đường dẫn này dùng được một lần.",
+    consent: "Tôi muốn đăng nhập trên thiết bị này",
     missingTitle: "Chưa thấy thư?",
     missing:
       "Xin đợi vài phút và xem cả mục thư rác. Nếu thư nói địa chỉ chưa có trong danh bạ: hãy thử địa chỉ khác của ông/bà, hoặc nhờ Liên minh hợp tác xã tỉnh ghi tên vào danh bạ. Hợp tác xã chưa có trong danh sách thì tự đăng ký được ở dưới.",
@@ -50,7 +51,8 @@ export const signInWords = catalogue({
     codeHint:
       "For example 1234-5678. It works once, for ten minutes, in this browser. If you have several mails, any of their codes will do.",
     comeIn: "Sign in",
-    linkLead: "Press the button to sign in. This link works once.",
+    linkLead: "Tick the box and press the button to sign in. This link works once.",
+    consent: "I want to sign in on this device",
     missingTitle: "No mail?",
     missing:
       "Wait a few minutes and look among the spam too. If the mail says that the address is not registered: try another address of yours, or ask your provincial cooperative alliance to register you. A cooperative that is not listed can ask for it below.",
