@@ -5,9 +5,20 @@ import { findChromium } from "../browser/find-chromium.ts";
 
 const root = new URL("../..", import.meta.url).pathname;
 
+/** Gives the adapters the embedded host's in-process client, which is faster than the SDK over HTTP. */
+const nearDatabase: Plugin = {
+  name: "near-database",
+  enforce: "pre",
+  resolveId: (id, importer = "") =>
+    /^@aws-sdk\/(client|lib)-dynamodb$/u.test(id) && importer.includes("/functions/adapters/")
+      ? `${root}infra/local/emulators/dynamodb/near-client.ts`
+      : undefined,
+};
+
 // Limits only stop what hangs; how fast things are is for the bench to say.
 const suite = (name: string, timeout = 60_000, more: object = {}) => ({
   extends: true as const,
+  plugins: [nearDatabase],
   test: {
     name,
     include: [`test/${name}/**/*.test.{ts,tsx}`],
@@ -29,14 +40,17 @@ class SeasonsFirst extends BaseSequencer {
 /** Nothing of theirs lives in a module for long: they share what they load. */
 const together = { isolate: false };
 
-/** The stores ask the embedded database as they do on the embedded host; tests that look behind them use the SDK. */
-const nearDatabase: Plugin = {
-  name: "near-database",
-  enforce: "pre",
-  resolveId: (id, importer = "") =>
-    /^@aws-sdk\/(client|lib)-dynamodb$/u.test(id) && importer.includes("/functions/adapters/")
-      ? `${root}infra/local/emulators/dynamodb/near-client.ts`
-      : undefined,
+/** Runs every `*.store.test.ts` a second time, on the AWS SDK that ships. Both clients must pass. */
+const storesOnAwsSdk = {
+  ...suite("aws-sdk", 60_000, {
+    ...together,
+    include: ["test/**/*.store.test.ts"],
+    env: {
+      AWS_EC2_METADATA_DISABLED: "true",
+      TEST_DYNAMODB_CLIENT: "aws-sdk",
+    },
+  }),
+  plugins: [],
 };
 
 const hasBrowser = findChromium() !== undefined;
@@ -47,13 +61,13 @@ if (!hasBrowser) {
 }
 export default defineConfig({
   root,
-  plugins: [nearDatabase],
   oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
   test: {
     projects: [
       suite("architecture", 60_000, together),
       suite("compatibility", 300_000, together),
       suite("functions", 60_000, together),
+      storesOnAwsSdk,
       suite("workflows", 60_000, together),
       suite("infra", 120_000, together),
       suite("local", 120_000),

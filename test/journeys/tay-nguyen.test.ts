@@ -31,7 +31,11 @@ let played: TayNguyen;
 let papers: Papers;
 
 beforeAll(async () => {
-  season = await aSeason({ clockStart: yearStart });
+  season = await aSeason({
+    clockStart: yearStart,
+    // With a detour, even to the same endpoints, the functions run on the real DynamoDB client.
+    detour: (endpoints) => Promise.resolve(endpoints),
+  });
   played = await playYear(stage(season.url));
   papers = await gatherPapers(season.url, {
     ...{ desk: cast.desk, season: "co-thi-dua-2022" },
@@ -42,6 +46,10 @@ beforeAll(async () => {
   await season.pass(3 * 86_400_000);
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
+
+it("runs on the AWS SDK, without a request through the in-process client", () => {
+  expect(season.tableRequests()).toBe(0);
+});
 
 const eventsOf = async (id: string) =>
   (await season.items("work"))

@@ -3,10 +3,12 @@ import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { json } from "node:stream/consumers";
 import { accessFor, operator } from "../../infra/local/access.ts";
 import type { AskDatabase } from "../../infra/local/emulators/dynamodb/gate.ts";
 import { placeOfDatabase } from "../../infra/local/emulators/dynamodb/near-client.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
+import { listening } from "../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";
 import { product } from "../../infra/local/product.ts";
 import { tables } from "../../infra/local/tables.ts";
@@ -20,12 +22,15 @@ export const embeddedStores = async (through: Through = (ask) => ask) => {
   const { dynamodb, kms, keys, file } = stores;
   const before = { ...process.env };
   const ask = dynamodb.as({ name: operator, grants: "everything" });
-  Reflect.set(globalThis, placeOfDatabase, through(ask));
+  const usesAwsSdk = process.env["TEST_DYNAMODB_CLIENT"] === "aws-sdk";
+  const endpoint = usesAwsSdk ? await serveOverHttp(through(ask)) : undefined;
+  // Left unset for the SDK, so that an adapter that still got the in-process client fails.
+  Reflect.set(globalThis, placeOfDatabase, usesAwsSdk ? undefined : through(ask));
   Object.assign(process.env, {
     AWS_REGION: product.region,
     AWS_ACCESS_KEY_ID: keys.accessKeyId,
     AWS_SECRET_ACCESS_KEY: keys.secretAccessKey,
-    AWS_ENDPOINT_URL_DYNAMODB: dynamodb.url,
+    AWS_ENDPOINT_URL_DYNAMODB: endpoint?.url ?? dynamodb.url,
     AWS_ENDPOINT_URL_KMS: kms.url,
   });
   return {
@@ -51,14 +56,23 @@ export const embeddedStores = async (through: Through = (ask) => ask) => {
         become(file, copy);
       };
     },
-    close: (): Promise<void> => {
+    close: async (): Promise<void> => {
       process.env = before;
       become(file);
       idle.push(stores);
-      return Promise.resolve();
+      await endpoint?.close();
     },
   };
 };
+
+/** Puts a test's interceptor behind an endpoint that the AWS SDK can call. */
+const serveOverHttp = (ask: AskDatabase) =>
+  listening(async (request, response) => {
+    const [, operation = ""] = String(request.headers["x-amz-target"]).split(".");
+    const { status, body } = await ask(operation, await json(request));
+    response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
+    response.end(JSON.stringify(body));
+  });
 
 /**
  * Stops the stores that `close` keeps running for reuse. A test runner ends its workers itself; any
