@@ -89,7 +89,9 @@ export const dynamoWorkTable = (TableName: string) => {
     const input = {
       ...{ TableName, IndexName: index, Select },
       ConsistentRead: index === undefined,
-      KeyConditionExpression: `#p = :p${prefix === undefined ? "" : ` AND ${through === undefined ? "begins_with(#s, :s)" : "#s BETWEEN :s AND :t"}`}`,
+      // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
+      // scanning the partition and ignoring case, but a range by its index.
+      KeyConditionExpression: prefix === undefined ? "#p = :p" : "#p = :p AND #s BETWEEN :s AND :t",
       ExpressionAttributeNames: {
         "#p": partitionKey,
         ...(prefix !== undefined && { "#s": sortKey }),
@@ -100,8 +102,10 @@ export const dynamoWorkTable = (TableName: string) => {
       },
       ExpressionAttributeValues: {
         ":p": partition,
-        ...(prefix !== undefined && { ":s": prefix }),
-        ...(through !== undefined && { ":t": `${through}${lastLetter}` }),
+        ...(prefix !== undefined && {
+          ":s": prefix,
+          ":t": `${through ?? prefix}${lastLetter}`,
+        }),
         ...(named !== undefined && { ":n": named }),
         ...(inForceOn !== undefined && { ":d": inForceOn }),
       },

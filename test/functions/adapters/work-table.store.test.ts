@@ -48,6 +48,37 @@ describe("the work table", () => {
     expect(await found("other")).toBeUndefined();
   });
 
+  it("lists by a prefix exactly, in both directions and across pages", async () => {
+    const matching = ["a#", "a#1", "a#2", "a#đ", "a#😀"];
+    const others = ["A#1", "a", "a$", "ab", "b#1"];
+    await table.write(
+      [...matching, ...others].map((SK) => ({
+        put: {
+          PK: "prefixed",
+          SK,
+          says: SK,
+          version: 1,
+        },
+      })),
+    );
+    for (const newestFirst of [false, true]) {
+      const listed: string[] = [];
+      let cursor: string | undefined;
+      do {
+        const page = await table.query(Thing, {
+          partition: "prefixed",
+          prefix: "a#",
+          newestFirst,
+          limit: 2,
+          cursor,
+        });
+        listed.push(...page.items.map(({ says }) => says));
+        cursor = page.next;
+      } while (cursor !== undefined);
+      expect(listed).toEqual(newestFirst ? matching.toReversed() : matching);
+    }
+  });
+
   it("knows its own write again when the answer was lost", async () => {
     const put = { ...at("lost"), says: "ours", more: undefined, version: 1 };
     afterWrite = nothing;

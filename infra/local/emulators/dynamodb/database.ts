@@ -97,6 +97,11 @@ type Child = { readonly pid: number; readonly port: number; readonly process: Ch
 const startChild = async (binary: string, file: string): Promise<Child> => {
   const child = spawn(binary, ["serve", "--port", "0", "--db-path", file], {
     stdio: ["ignore", "ignore", "pipe"],
+    // One worker thread takes about a fifth less CPU per request than one for each core.
+    env: {
+      ...process.env,
+      TOKIO_WORKER_THREADS: "1",
+    },
   });
   await listensOrFails(child, file);
   if (child.pid === undefined) throw new Error("the database has no process id");

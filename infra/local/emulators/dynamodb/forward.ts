@@ -1,5 +1,4 @@
 import { Agent, request } from "node:http";
-import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Database } from "./database.ts";
 
@@ -65,9 +64,17 @@ const ask = (agent: Agent, port: number, operation: string, body: string) =>
     const asked = request(
       { agent, host: "127.0.0.1", port, method: "POST", headers },
       (response) => {
-        text(response).then((answer) => {
-          resolve({ status: response.statusCode ?? 500, body: answer });
-        }, reject);
+        // Events take about a quarter less CPU per request than `text()` of node:stream/consumers.
+        let received = "";
+        response
+          .setEncoding("utf8")
+          .on("data", (chunk: string) => {
+            received += chunk;
+          })
+          .once("error", reject)
+          .once("end", () => {
+            resolve({ status: response.statusCode ?? 500, body: received });
+          });
       },
     );
     asked.once("error", reject);

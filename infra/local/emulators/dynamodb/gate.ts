@@ -3,7 +3,6 @@ import type { Grants, TableAction } from "../../../../functions/manifest.ts";
 import type { Caller } from "../../access.ts";
 import { Refusal } from "../emulator.ts";
 import type { Forward } from "./forward.ts";
-import type { Rows } from "./rows.ts";
 
 const reads = /^(Get|Query|Scan|BatchGet|TransactGet|Describe|List)/;
 
@@ -18,13 +17,11 @@ export type AskDatabase = (operation: string, input: unknown) => Promise<Said>;
 
 /** Asks the database for a caller if that one may, and answers what AWS would if not. */
 export const gate =
-  (names: TableNames, rows: Rows, forward: Forward) =>
+  (names: TableNames, forward: Forward) =>
   (caller: Caller): AskDatabase =>
   async (operation, input) => {
     try {
       refuseUnlessGranted(caller, names, operation, input);
-      const read = rows.read(operation, input);
-      if (read) return { status: 200, body: read };
       const asked = forward(operation, JSON.stringify(input), reads.test(operation));
       const { status, body } = await asked.catch(unavailable);
       return { status, body: Body.parse(JSON.parse(body)) };

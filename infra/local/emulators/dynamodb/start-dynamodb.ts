@@ -7,7 +7,6 @@ import { databaseBinary, runDatabase } from "./database.ts";
 import { takeFolder } from "./folder-owner.ts";
 import { forwarding } from "./forward.ts";
 import { type AskDatabase, gate, refused } from "./gate.ts";
-import { rowsOf } from "./rows.ts";
 import { ensureTable, type TableDefinition } from "./tables.ts";
 import { unordered } from "./unordered.ts";
 
@@ -53,10 +52,8 @@ export const startDynamodb = async ({
     forward(operation, JSON.stringify(input), false);
   await Promise.all([ensureTable(operate, tables.work), ensureTable(operate, tables.ballots)]);
   order.begin();
-  const rows = rowsOf(file, [tables.work, tables.ballots]);
-  started.defer(rows.close);
   const names = { work: tables.work.TableName, ballots: tables.ballots.TableName };
-  const as = gate(names, rows, order.watching(forward));
+  const as = gate(names, order.watching(forward));
   const answer = async (request: IncomingMessage) => {
     const body = await bodyOf(request, mostBytes);
     return as(signedBy(request, access))(operationOf(request), jsonOf(body));

@@ -6,23 +6,31 @@ import { openStage } from "../../../../functions/nominations/stages/open-stage.t
 import { anId } from "../../../support/a-session.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { deskWorld } from "../../../support/desk-world.ts";
+import { nearMeter } from "../../../support/read-meter.ts";
 
+// Answers concurrent reads together, so that batching does not depend on the machine's timing.
+const meter = nearMeter();
 let world: Awaited<ReturnType<typeof deskWorld>>;
 let asked: string[] = [];
 
 /** What a visit asks of the database. */
 const askedBy = async <Answer>(visit: () => Promise<Answer>) => {
   asked = [];
-  const answer = await asOneVisit(visit);
+  let answer: Answer | undefined;
+  await meter.measure(async () => {
+    answer = await asOneVisit(visit);
+  });
   const writes = asked.filter((operation) => !/Get|Query/.test(operation));
-  return { answer, reads: asked.length - writes.length, writes };
+  return { answer: answer!, reads: asked.length - writes.length, writes };
 };
 
 beforeAll(async () => {
-  world = await deskWorld(undefined, (ask) => (operation, input) => {
-    asked.push(operation);
-    return ask(operation, input);
-  });
+  world = await deskWorld(undefined, (ask) =>
+    meter.through((operation, input) => {
+      asked.push(operation);
+      return ask(operation, input);
+    }),
+  );
   await world.nominate(1);
 });
 afterAll(() => world.close());
