@@ -13,6 +13,16 @@ export type ReadItem = (key: Key) => Promise<Item | undefined>;
 /** What DynamoDB gives at one question. */
 const mostAtOnce = 100;
 
+const maxPartitionKeyBytes = 2048;
+const maxSortKeyBytes = 1024;
+
+/** DynamoDB rejects the whole request for an empty or oversized key, which a URL can supply. */
+const isStorable = ({ PK, SK }: Key): boolean =>
+  PK !== "" &&
+  SK !== "" &&
+  Buffer.byteLength(PK) <= maxPartitionKeyBytes &&
+  Buffer.byteLength(SK) <= maxSortKeyBytes;
+
 const nameOf = (key: Readonly<Record<string, unknown>>) => JSON.stringify([key["PK"], key["SK"]]);
 
 /** Reads items of a table: all that are asked for side by side come by one request, each once. */
@@ -37,6 +47,7 @@ export const readingTogether = (client: DynamoDBDocumentClient, TableName: strin
   const onceWho = onceAVisit<Item | undefined>(undefined, "who");
   return (key) =>
     (tellsWho(key) ? onceWho : once)(nameOf(key), async () => {
+      if (!isStorable(key)) return undefined;
       asked.push(key);
       answer ??= readAsked();
       return (await answer).get(nameOf(key));

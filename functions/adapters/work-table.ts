@@ -84,6 +84,9 @@ export const dynamoWorkTable = (TableName: string) => {
   const answerTo = (asked: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
     const { partition, index, prefix, through, newestFirst, limit, cursor, only } = asked;
     const { named, having, inForceOn } = asked;
+    // DynamoDB rejects a range that starts after its end; such a range holds nothing.
+    if (prefix !== undefined && through !== undefined && prefix > `${through}${lastLetter}`)
+      return Promise.resolve({ $metadata: {} });
     const { partitionKey, sortKey } = indexKeys(index);
     const start = readCursor(cursor, { [partitionKey]: partition }, [sortKey, ...ownKeys]);
     const input = {

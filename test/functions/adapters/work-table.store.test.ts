@@ -79,6 +79,27 @@ describe("the work table", () => {
     }
   });
 
+  it("finds nothing under a key or in a range that DynamoDB would reject", async () => {
+    await table.write([
+      {
+        put: {
+          ...at("valid"),
+          says: "valid",
+          version: 1,
+        },
+      },
+    ]);
+    const keys = [
+      at(""),
+      at("đ".repeat(1025)),
+      { PK: "valid", SK: "" },
+      { PK: "valid", SK: "x".repeat(1025) },
+      at("valid"),
+    ];
+    expect(await table.getMany(Thing, keys)).toEqual([{ says: "valid", version: 1 }]);
+    expect(await table.all(Thing, { partition: "valid", prefix: "z", through: "9" })).toEqual([]);
+  });
+
   it("knows its own write again when the answer was lost", async () => {
     const put = { ...at("lost"), says: "ours", more: undefined, version: 1 };
     afterWrite = nothing;
