@@ -19,7 +19,10 @@ export const routesOf = ({ routes = {} }: FunctionSpec): readonly Route[] =>
   Object.entries(routes).flatMap(([written, file]) => {
     const [methods = "", path = ""] = written.split(" ");
     return servedBy(methods, path).map((method) => ({
-      ...{ key: `${method} ${path}`, method, path, file },
+      key: `${method} ${path}`,
+      method,
+      path,
+      file,
     }));
   });
 

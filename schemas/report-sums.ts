@@ -79,11 +79,18 @@ const count = z.int().default(0);
  * the national alliance. Each counts once as a collective's or a person's, and once by its unit.
  */
 export const GrantSum = z.object({
-  ...{ half: z.string(), seasonId: Slug, award: AwardCodeSchema },
+  half: z.string(),
+  seasonId: Slug,
+  award: AwardCodeSchema,
   province: z.string().optional(),
-  ...{ collective: count, individual: count },
-  ...{ cooperative: count, "cooperative-union": count, "credit-fund": count },
-  ...{ unit: count, "provincial-alliance": count, "national-alliance": count },
+  collective: count,
+  individual: count,
+  cooperative: count,
+  "cooperative-union": count,
+  "credit-fund": count,
+  unit: count,
+  "provincial-alliance": count,
+  "national-alliance": count,
 });
 export type GrantSum = z.infer<typeof GrantSum>;
 
@@ -93,12 +100,21 @@ export const StageSum = z.object({
   /** `revision` is the unit's own answer to a return. */
   stage: z.union([StageNameSchema, z.literal("revision")]),
   allianceId: Slug,
-  ...{ advanced: count, returned: count, rejected: count, "not-chosen": count },
+  advanced: count,
+  returned: count,
+  rejected: count,
+  "not-chosen": count,
   /** Working days of all of them together, and how many came after their day. */
-  ...{ days: count, late: count },
+  days: count,
+  late: count,
   /** Returns in which something was asked for, by what it was. */
-  ...{ "submission-letter": count, "achievement-report": count, minutes: count },
-  ...{ "score-sheet": count, initiative: count, "tax-confirmation": count, evidence: count },
+  "submission-letter": count,
+  "achievement-report": count,
+  minutes: count,
+  "score-sheet": count,
+  initiative: count,
+  "tax-confirmation": count,
+  evidence: count,
   text: count,
 });
 export type StageSum = z.infer<typeof StageSum>;

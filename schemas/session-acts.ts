@@ -42,7 +42,8 @@ export type SeatPassing = z.infer<typeof SeatPassing>;
 
 /** Why a session ended without a count. */
 export const Cancellation = z.object({
-  ...{ ...act, reason: z.string().min(1) },
+  ...act,
+  reason: z.string().min(1),
   /** How many ballots lay in the box, where there were any. */
   cast: z.int().positive().optional(),
 });

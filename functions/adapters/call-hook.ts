@@ -14,7 +14,9 @@ export const callHook: HookCaller = async ({ url, secret }, { id, at, body }) =>
   const signature = createHmac("sha256", key).update(`${id}.${seconds}.${body}`).digest("base64");
   try {
     const answer = await fetch(url, {
-      ...{ method: "POST", body, redirect: "manual" },
+      method: "POST",
+      body,
+      redirect: "manual",
       headers: {
         "content-type": "application/json",
         "webhook-id": id,

@@ -28,10 +28,13 @@ export const dynamoChanges = (table: WorkTable): Changes => ({
     for (const month of monthsBetween(place, until)) {
       const [, id = "", number = ""] = place.split("#");
       const { items } = await table.query(ListedChange, {
-        ...{ index: "byPlace", partition: lists.placeOfChanges(month), limit: partOfList },
+        index: "byPlace",
+        partition: lists.placeOfChanges(month),
+        limit: partOfList,
         cursor: place.startsWith(month)
           ? writeCursor({
-              ...{ placePK: lists.placeOfChanges(month), placeSK: place },
+              placePK: lists.placeOfChanges(month),
+              placeSK: place,
               ...keys.event(id, Number(number)),
             })
           : undefined,

@@ -22,7 +22,9 @@ const Issued = z.object({ decisionId: Id });
 const ended: readonly Decision["state"][] = ["published", "cancelled"];
 
 const inSeason = (seasonId: string) => ({
-  ...{ index: "byPlace" as const, partition: lists.placeOfDecisions(seasonId), newestFirst: true },
+  index: "byPlace" as const,
+  partition: lists.placeOfDecisions(seasonId),
+  newestFirst: true,
 });
 
 /** The decision, and the way from its file's digest back to it. */
@@ -33,7 +35,10 @@ const writesOf = (decision: Decision): Write[] => [
     ? [
         { put: { ...keys.issuedFile(decision.file.sha256), decisionId: decision.id } },
         moved({
-          ...{ kind: "decision", id: decision.id, count: 1, head: decision.file.sha256 },
+          kind: "decision",
+          id: decision.id,
+          count: 1,
+          head: decision.file.sha256,
           name: `${decision.number ?? 0}/${decision.date?.slice(0, 4) ?? ""}`,
         }),
       ]

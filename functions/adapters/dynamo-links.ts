@@ -70,7 +70,10 @@ export const mailWithLink = async (
     {
       put: {
         ...keys.ownLink(subjectId, purpose, personId, hash),
-        ...{ hash, personId, purpose, mailId: mail.id },
+        hash,
+        personId,
+        purpose,
+        mailId: mail.id,
       },
     },
     { put: { ...keys.link(hash), ...made, stamp: await stamp(stamped(made)) }, when: "absent" },

@@ -101,12 +101,23 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {
-    const { before, after, listedIn, events, stage, files = [], dossier } = change;
-    const { objections = [], mails = [] } = change;
+    const {
+      before,
+      after,
+      listedIn,
+      events,
+      stage,
+      files = [],
+      dossier,
+      objections = [],
+      mails = [],
+    } = change;
     const left = leftBehind(
       {
-        ...{ nomination: after, files },
-        ...{ stages: stage ? [stage] : [], dossiers: dossier ? [dossier] : [] },
+        nomination: after,
+        files,
+        stages: stage ? [stage] : [],
+        dossiers: dossier ? [dossier] : [],
       },
       digest,
     );
@@ -134,8 +145,10 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
       ...(chained.length > 0
         ? [
             moved({
-              ...{ kind: "nomination", id: saved.id },
-              ...{ count: saved.eventCount, head: saved.chainHead },
+              kind: "nomination",
+              id: saved.id,
+              count: saved.eventCount,
+              head: saved.chainHead,
             }),
           ]
         : []),

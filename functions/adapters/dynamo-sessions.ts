@@ -26,7 +26,9 @@ export const dynamoSessions = (table: WorkTable): Sessions => {
     sessionFrom(await table.all(StoredSession, { partition: keys.session(id).PK }));
 
   const inSeason = (seasonId: string) => ({
-    ...{ index: "byPlace" as const, partition: lists.placeOfSessions(seasonId), newestFirst: true },
+    index: "byPlace" as const,
+    partition: lists.placeOfSessions(seasonId),
+    newestFirst: true,
   });
   const ofSeason: Sessions["ofSeason"] = (seasonId) => table.all(SessionHead, inSeason(seasonId));
 

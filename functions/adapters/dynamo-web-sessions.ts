@@ -41,8 +41,10 @@ export const dynamoWebSessions = (
       await table.write([
         {
           put: {
-            ...{ ...keys.webSession(hash), ttl: epoch(expires) },
-            ...{ ...session, stamp: await stamp(session) },
+            ...keys.webSession(hash),
+            ttl: epoch(expires),
+            ...session,
+            stamp: await stamp(session),
           },
           when: "absent",
         },

@@ -14,7 +14,9 @@ export const kmsEllipticSigner = (KeyId: string): EllipticSigner => {
     const { Signature } = await calling(
       client.send(
         new SignCommand({
-          ...{ KeyId, Message: signedBytes(thing), MessageType: "RAW" },
+          KeyId,
+          Message: signedBytes(thing),
+          MessageType: "RAW",
           SigningAlgorithm: "ECDSA_SHA_256",
         }),
       ),

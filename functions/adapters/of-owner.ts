@@ -14,8 +14,11 @@ export const begunBy =
   (table: WorkTable): Nominations["begunBy"] =>
   (ownerId, from) =>
     table.all(Begun, {
-      ...{ index: "byPlace", partition: lists.placeOfOwner(ownerId) },
-      ...{ prefix: from, through: theEnd, only: Object.keys(Begun.shape) },
+      index: "byPlace",
+      partition: lists.placeOfOwner(ownerId),
+      prefix: from,
+      through: theEnd,
+      only: Object.keys(Begun.shape),
     });
 
 /** Nominations of an organisation, from anywhere in the order in which they were begun. */
@@ -26,7 +29,10 @@ export const ofOwner =
     const behind = (before: string) =>
       writeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
     return table.query(Nomination, {
-      ...{ index: "byPlace", partition: placePK, newestFirst: true, limit: pageSize },
+      index: "byPlace",
+      partition: placePK,
+      newestFirst: true,
+      limit: pageSize,
       cursor: typeof cursor === "object" ? behind(cursor.before) : cursor,
     });
   };

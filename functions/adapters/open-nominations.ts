@@ -26,7 +26,8 @@ export const openNominations = (table: WorkTable): Pick<Nominations, "open" | "s
   open: async (cursor = "", wanted = {}) => {
     const { called = "", fits = () => true, frozen, most = pageSize } = wanted;
     const part = {
-      ...{ schema: ListedNomination, only: listedAttributes() },
+      schema: ListedNomination,
+      only: listedAttributes(),
       having: frozen === true ? "frozen" : undefined,
     };
     if (called === "") return openAfter(table, part, cursor, most, wanted);
@@ -90,11 +91,9 @@ const openAfter = async <Kind extends z.ZodType<ListedNomination>>(
   const parts = await Promise.all(
     lists.dueOfNominations().map((partition) =>
       table.query(schema, {
-        ...{
-          index: "byDue",
-          partition,
-          limit: fits ? Math.max(lookedThrough, most) : Math.ceil(most / 2),
-        },
+        index: "byDue",
+        partition,
+        limit: fits ? Math.max(lookedThrough, most) : Math.ceil(most / 2),
         ...part,
         cursor: id.success
           ? writeCursor({ duePK: partition, dueSK: place, ...keys.nomination(id.data) })

@@ -18,8 +18,11 @@ export const publicWord = (
     (await troubles(table, Objection, "OBJECTION#")).toReversed().slice(0, pageSize),
   published: (at, cursor) =>
     table.query(Published, {
-      ...{ partition: keys.published("", "").PK, prefix: at, through: "9" },
-      ...{ limit: pageSize, cursor },
+      partition: keys.published("", "").PK,
+      prefix: at,
+      through: "9",
+      limit: pageSize,
+      cursor,
     }),
 });
 

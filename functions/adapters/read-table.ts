@@ -136,8 +136,12 @@ type Tag = {
 
 const attribute = (name: string) => new RegExp(`[\\s:]${name}\\s*=\\s*["']([^"']*)`);
 const attributes = {
-  ...{ r: attribute("r"), t: attribute("t"), id: attribute("id"), date1904: attribute("date1904") },
-  ...{ Id: attribute("Id"), Target: attribute("Target") },
+  r: attribute("r"),
+  t: attribute("t"),
+  id: attribute("id"),
+  date1904: attribute("date1904"),
+  Id: attribute("Id"),
+  Target: attribute("Target"),
 };
 
 /** Walks the tags of a part as it is unpacked. A long sheet has millions: nothing is cut out that is not asked for. */
@@ -168,7 +172,9 @@ const walk = (xml: string, see: (tag: Tag) => void) => {
     const inner = xml.slice(closes ? at + 2 : at + 1, end);
     const name = /^[^\s/]*/.exec(inner)?.[0] ?? "";
     see({
-      ...{ name: name.slice(name.indexOf(":") + 1), closes, empty: xml[end - 1] === "/" },
+      name: name.slice(name.indexOf(":") + 1),
+      closes,
+      empty: xml[end - 1] === "/",
       attribute: (wanted) => {
         const found = attributes[wanted].exec(inner)?.[1];
         return found === undefined ? undefined : decodeEntities(found);

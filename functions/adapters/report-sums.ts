@@ -43,7 +43,8 @@ export const nominationSumWrites = (before: Nominated | undefined, after: Nomina
 
 /** Adds awards to their sum. */
 export const awardSumWrite = ({ awarded, ...set }: AwardSum): Write => ({
-  ...{ at: keys.awardSum(placeOfSum(set)), set },
+  at: keys.awardSum(placeOfSum(set)),
+  set,
   add: { awarded },
 });
 

@@ -42,7 +42,9 @@ export const sfnExecutions = (arns: MachineArns): Executions => {
   return {
     startNomination: ({ id, runs, route, current, visit, state }) =>
       start(arns.nomination(), nameOf({ id, runs }), {
-        ...{ nominationId: id, stages: route, current },
+        nominationId: id,
+        stages: route,
+        current,
         // Of a returned dossier, the stage that returned it: its answer leads to the wait for the next one.
         visit: state === "returned" ? visit - 1 : Math.max(1, visit),
       }),

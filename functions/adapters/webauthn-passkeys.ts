@@ -14,7 +14,11 @@ const KeptPasskey = Passkey.extend({ stamp: z.string().exactOptional() });
 
 /** Whose it is, and by which key: a row counts for nobody and nothing else. */
 const stamped = ({ id, personId, name, publicKey, addedAt }: Passkey) => ({
-  ...{ passkey: id, personId, name, publicKey, addedAt },
+  passkey: id,
+  personId,
+  name,
+  publicKey,
+  addedAt,
 });
 
 /** Where it stands that a passkey was removed, whatever its row says later. */
@@ -54,7 +58,9 @@ export const webauthnPasskeys = (
       const { id, publicKey, counter } = passkey;
       const { verifyAuthenticationResponse } = await webauthn();
       const verified = await verifyAuthenticationResponse({
-        ...{ response, ...site, expectedChallenge: asSent(challenge) },
+        response,
+        ...site,
+        expectedChallenge: asSent(challenge),
         requireUserVerification: asked === undefined,
         credential: {
           id,
@@ -74,7 +80,9 @@ export const webauthnPasskeys = (
       if (!response) return false;
       const { verifyRegistrationResponse } = await webauthn();
       const verified = await verifyRegistrationResponse({
-        ...{ response, ...site, expectedChallenge: asSent(challenge) },
+        response,
+        ...site,
+        expectedChallenge: asSent(challenge),
       }).catch(() => undefined);
       if (verified?.verified !== true) return false;
       const { id, publicKey, counter } = verified.registrationInfo.credential;

@@ -82,15 +82,28 @@ export const dynamoWorkTable = (TableName: string) => {
   const once = onceAVisit<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
 
   const answerTo = (asked: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
-    const { partition, index, prefix, through, newestFirst, limit, cursor, only } = asked;
-    const { named, having, inForceOn } = asked;
+    const {
+      partition,
+      index,
+      prefix,
+      through,
+      newestFirst,
+      limit,
+      cursor,
+      only,
+      named,
+      having,
+      inForceOn,
+    } = asked;
     // DynamoDB rejects a range that starts after its end; such a range holds nothing.
     if (prefix !== undefined && through !== undefined && prefix > `${through}${lastLetter}`)
       return Promise.resolve({ $metadata: {} });
     const { partitionKey, sortKey } = indexKeys(index);
     const start = readCursor(cursor, { [partitionKey]: partition }, [sortKey, ...ownKeys]);
     const input = {
-      ...{ TableName, IndexName: index, Select },
+      TableName,
+      IndexName: index,
+      Select,
       ConsistentRead: index === undefined,
       // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
       // scanning the partition and ignoring case, but a range by its index.

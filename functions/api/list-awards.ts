@@ -36,9 +36,13 @@ export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry"
       awards: awardCodes.map((code) => {
         const { required, optional, ...award } = awardOf(code);
         return {
-          ...{ code, ...award, voteRule: councilRule(code, day) },
+          code,
+          ...award,
+          voteRule: councilRule(code, day),
           ...(award.perCluster && { clusterRule: ruleFor({ body: "cluster" }, code, day, []) }),
-          ...{ required: [...required], optional: [...optional], for: [...award.for] },
+          required: [...required],
+          optional: [...optional],
+          for: [...award.for],
           routes: {
             annual: [...award.routes.annual],
             thematic: [...award.routes.thematic],

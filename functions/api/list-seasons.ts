@@ -23,7 +23,10 @@ export const listSeasons = ({ registry, clock }: Pick<World, "clock" | "registry
       const day = dayOf(clock.now());
       return {
         items: (await registry.seasons()).map(({ awards, opens, closes, ...season }) => ({
-          ...{ ...season, opens, closes, awards: awards.filter(isAwardCode) },
+          ...season,
+          opens,
+          closes,
+          awards: awards.filter(isAwardCode),
           open: inForce({ from: opens, until: closes }, day),
         })),
       };

@@ -42,7 +42,15 @@ export const nominationRow =
     const number = nomination.decisionNumber;
     const rest = restsSince(nomination);
     return {
-      ...{ id, award, province, state, since, due, nominee, stage, ending },
+      id,
+      award,
+      province,
+      state,
+      since,
+      due,
+      nominee,
+      stage,
+      ending,
       season: named(seasons, nomination.seasonId),
       organisation: named(organisations, nomination.ownerId),
       overdue: state !== "closed" && isOverdue(nomination, now),
@@ -66,7 +74,12 @@ const { id, award, province, state, since, due } = Nomination.shape;
 
 /** A nomination as lists show it. */
 const row = {
-  ...{ id, award, province, state, since, due },
+  id,
+  award,
+  province,
+  state,
+  since,
+  due,
   nominee: Nominee.pick({ kind: true, name: true, position: true }),
   season: Named,
   /** Whose nomination it is. */

@@ -74,6 +74,8 @@ const missingFor = (viewer: Viewer, { nomination, list }: NominationStanding) =>
 };
 
 const relatedTo = ({ act, number, date }: Amended) => ({
-  ...{ act, date, number: decisionNumber(number) },
+  act,
+  date,
+  number: decisionNumber(number),
   path: verifyPath(number, yearOf(date)),
 });

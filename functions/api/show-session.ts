@@ -35,7 +35,9 @@ export const showSession = (
       const { electorate, agenda = [], cancelled } = session;
       return {
         ...session,
-        ...{ state: shownState(session, world.clock.now()), agenda, cancelled },
+        state: shownState(session, world.clock.now()),
+        agenda,
+        cancelled,
         members: electorate.length,
         turnout: { cast: box?.cast ?? 0, of: box?.members ?? electorate.length },
         nominees: candidatesOf(session, session.state === "announced" ? 1 : session.round),
@@ -55,8 +57,14 @@ const resultOf = (session: Session, language: Language) => ({
 /** A session as lists show it; `called`: the mails are out, no ballot is taken yet. */
 const row = {
   ...SessionHead.pick({
-    ...{ id: true, title: true, body: true, bodyName: true, seasonId: true },
-    ...{ opensAt: true, closesAt: true, round: true },
+    id: true,
+    title: true,
+    body: true,
+    bodyName: true,
+    seasonId: true,
+    opensAt: true,
+    closesAt: true,
+    round: true,
   }).shape,
   state: z.enum(["called", "open", "tied", "counted", "announced", "cancelled"]),
 };
@@ -72,9 +80,20 @@ export type SessionsAnswer = z.infer<typeof SessionsAnswer>;
 /** What a nominee came to: sums only, never who voted or what a ballot said. */
 const NomineeResult = z.object({
   ...CandidateResult.pick({
-    ...{ nominationId: true, name: true, award: true, rank: true },
-    ...{ agree: true, disagree: true, returned: true, abstain: true, recused: true, absent: true },
-    ...{ basis: true, needed: true, outcome: true, why: true },
+    nominationId: true,
+    name: true,
+    award: true,
+    rank: true,
+    agree: true,
+    disagree: true,
+    returned: true,
+    abstain: true,
+    recused: true,
+    absent: true,
+    basis: true,
+    needed: true,
+    outcome: true,
+    why: true,
   }).shape,
   /**
    * Set where the round had no quorum or fewer than three ballots answered on the nominee. `agree`,
@@ -100,8 +119,13 @@ export const SessionAnswer = z.object({
     .object({
       rounds: z.array(
         SessionResult.pick({
-          ...{ round: true, present: true, mayVote: true, quorum: true, quorate: true },
-          ...{ digest: true, countedAt: true },
+          round: true,
+          present: true,
+          mayVote: true,
+          quorum: true,
+          quorate: true,
+          digest: true,
+          countedAt: true,
         }),
       ),
       nominees: z.array(NomineeResult),

@@ -92,8 +92,14 @@ const resultWrong = (
 
 /** What takes a nomination away from a body that was to vote on it. */
 const leaving: readonly EventKind[] = [
-  ...(["withdrawn", "lapsed", "returned", "rejected", "not-chosen"] as const),
-  ...(["voted", "stage-approved", "closed"] as const),
+  "withdrawn",
+  "lapsed",
+  "returned",
+  "rejected",
+  "not-chosen",
+  "voted",
+  "stage-approved",
+  "closed",
 ];
 
 const withdrawalWrong = (session: Session, { nomination, events }: NominationRecord): string[] => {

@@ -50,7 +50,8 @@ export const readSealed = (
       heads: signed.flatMap(({ heads, number, at }) =>
         heads.map((head) => ({ ...head, by: { number, at } })),
       ),
-      ...{ first: signed[0]?.at, last: last?.at },
+      first: signed[0]?.at,
+      last: last?.at,
     },
   };
 };

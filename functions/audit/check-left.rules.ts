@@ -39,7 +39,8 @@ const comparedWith = (record: NominationRecord, sha256: (text: string) => string
   const isWhole = events[0]?.left !== undefined;
   const older = isWhole ? [] : names.filter((name) => !written.has(name));
   return {
-    ...{ all: names.length, older: older.length },
+    all: names.length,
+    older: older.length,
     differences: names
       .filter((name) => !older.includes(name))
       .filter((name) => [...(written.get(name) ?? [""])].some((digest) => digest !== now[name]))

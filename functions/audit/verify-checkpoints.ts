@@ -54,13 +54,17 @@ export const verifyCheckpoints =
 
 const chainsOf = ({ records = [], sessions = [], decisions = [] }: Standing): StandingChain[] => [
   ...records.map(({ nomination, events }): StandingChain => ({
-    ...{ kind: "nomination", id: nomination.id, parts: events },
+    kind: "nomination",
+    id: nomination.id,
+    parts: events,
     called: `${nomination.nominee.name} (${nomination.id})`,
   })),
   ...sessions
     .filter(({ results }) => results.length > 0)
     .map(({ id, title, results }): StandingChain => ({
-      ...{ kind: "session", id, called: title },
+      kind: "session",
+      id,
+      called: title,
       parts: results.map(({ digest, countedAt }) => ({ hash: digest, at: countedAt })),
     })),
   ...decisions.flatMap(({ id, number = 0, file }): StandingChain[] =>
@@ -83,7 +87,9 @@ const listsOf = (
     const older = olderOpeningDigest(session, sha256);
     const isOlder = heads.some((one) => one.kind === "list" && one.id === id && one.head === older);
     return {
-      ...{ kind: "list", id, called: `${title}, as it was opened` },
+      kind: "list",
+      id,
+      called: `${title}, as it was opened`,
       parts: [{ hash: isOlder ? older : openingDigest(session, sha256), ...(known && { at }) }],
     };
   });
@@ -96,10 +102,13 @@ const endedOf = (
 ): StandingChain[] =>
   [
     ...sessions.map((one) => ({
-      ...{ id: one.id, name: one.title, hash: endedDigest(one, sha256) },
+      id: one.id,
+      name: one.title,
+      hash: endedDigest(one, sha256),
     })),
     ...decisions.map((one) => ({
-      ...{ id: one.id, name: decisionNumber(one.number ?? 0) },
+      id: one.id,
+      name: decisionNumber(one.number ?? 0),
       hash: endedDecisionDigest(one, sha256),
     })),
   ].flatMap(({ id, name, hash }) =>

@@ -59,7 +59,8 @@ export const verifyWholeDecision =
         ]),
     };
     const own = checkDecision({
-      ...{ decision, session },
+      decision,
+      session,
       records: [...below.records, ...records],
       chains: await digestChains({ nominations, digester: world.digester })(
         ids,

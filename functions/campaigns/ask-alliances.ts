@@ -34,8 +34,13 @@ export const askAlliances =
         {
           ...pledgeAsked(year, { unit, to, link, publicUrl, occasion }),
           link: {
-            ...{ purpose: "pledge", subjectId: year.id, occasion: 1, role: role.role },
-            ...{ organisationId: unit.id, personId: to.id, email: to.email },
+            purpose: "pledge",
+            subjectId: year.id,
+            occasion: 1,
+            role: role.role,
+            organisationId: unit.id,
+            personId: to.id,
+            email: to.email,
             expires: after(endOfDay(year.until), secondsToLook),
           },
         },

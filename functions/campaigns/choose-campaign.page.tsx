@@ -16,7 +16,11 @@ type Props = {
 export const ChooseCampaign = ({ language, campaigns, form, mistakes }: Props) => {
   const words = campaignWords[language];
   const field = (name: keyof CampaignForm) => ({
-    ...{ language, name, label: words[name], errors: mistakes, value: form[name] },
+    language,
+    name,
+    label: words[name],
+    errors: mistakes,
+    value: form[name],
   });
   return (
     <RadioGroup

@@ -20,7 +20,10 @@ export const typedCampaign = (form: URLSearchParams): CampaignForm => ({
 
 /** The fields with a campaign chosen, or a new one still to be named. */
 export const campaignForm = (campaign = "new"): CampaignForm => ({
-  ...{ campaign, campaignName: "", campaignFrom: "", campaignUntil: "" },
+  campaign,
+  campaignName: "",
+  campaignFrom: "",
+  campaignUntil: "",
 });
 
 /** A day as somebody typed it. */

@@ -55,7 +55,10 @@ export const decisionPaper = (facts: DecisionFacts): IssuedPaper => {
   if (!amends) return { ...paper, ...(appendix && { appendix }) };
   const { decidedBy } = signingBodies[awardOf(decision.award).signedFor];
   const around = {
-    ...{ season: season.kind, bases: basesFor(day, undefined), decidedBy, mostInline },
+    season: season.kind,
+    bases: basesFor(day, undefined),
+    decidedBy,
+    mostInline,
     nameColumn: nameColumn(decision),
   };
   return { ...paper, ...amendingParts(decision, amends, around) };

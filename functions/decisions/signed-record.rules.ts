@@ -12,19 +12,29 @@ export const signedRecord = (
   if (!approval) return undefined;
   const { name, signsAs, at, by, draft } = approval;
   return {
-    ...{ decisionId: id, award, year, ...(sessionId !== undefined && { sessionId }) },
+    decisionId: id,
+    award,
+    year,
+    ...(sessionId !== undefined && { sessionId }),
     approval: {
-      ...{ name, at, by, draft },
+      name,
+      at,
+      by,
+      draft,
       ...(signsAs !== undefined && { signsAs }),
     },
     awardees: awardees.map(({ nominationId, nominee }, at) => ({
       ...(printed[at] ?? { name: nominee.name }),
-      ...{ nominationId, nominee: nominee.kind },
+      nominationId,
+      nominee: nominee.kind,
     })),
     ...(amends && {
       amends: {
-        ...{ act: amends.act, decisionId: amends.decisionId },
-        ...{ number: amends.number, date: amends.date, changes: amends.changes },
+        act: amends.act,
+        decisionId: amends.decisionId,
+        number: amends.number,
+        date: amends.date,
+        changes: amends.changes,
       },
     }),
   };
@@ -73,7 +83,10 @@ export const besideSigned = (
 /** What an amending decision's signed file does to the one that it amends. */
 export const signedMark = ({ number, date, record }: SignedPaper): Amended | undefined =>
   record.amends && {
-    ...{ by: record.decisionId, act: record.amends.act, number, date },
+    by: record.decisionId,
+    act: record.amends.act,
+    number,
+    date,
     nominationIds: record.awardees.map(({ nominationId }) => nominationId),
     changes: record.amends.changes,
   };

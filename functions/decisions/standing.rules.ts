@@ -41,7 +41,11 @@ export const markOf = (
   { id, awardees, number, date }: NumberedDecision,
   { act, changes }: Pick<Amendment, "act" | "changes">,
 ): Amended => ({
-  ...{ by: id, act, changes, number, date },
+  by: id,
+  act,
+  changes,
+  number,
+  date,
   nominationIds: awardees.map(({ nominationId }) => nominationId),
 });
 

@@ -25,9 +25,14 @@ export const askKeepers =
     return (await keepersOf(world, unit, asker, late)).map(({ person, role }) => ({
       ...unitAsked({ unit, joining, asker }, person, { link, occasion, late }),
       link: {
-        ...{ purpose: "unit", subjectId: unit.id, occasion: joining.version },
-        ...{ personId: person.id, email: person.email, expires: after(joining.due, graceSeconds) },
-        ...{ role: role.role, organisationId: role.organisationId },
+        purpose: "unit",
+        subjectId: unit.id,
+        occasion: joining.version,
+        personId: person.id,
+        email: person.email,
+        expires: after(joining.due, graceSeconds),
+        role: role.role,
+        organisationId: role.organisationId,
       },
     }));
   };

@@ -48,7 +48,10 @@ const mailTo = (
   { id, kind, subject }: Pick<Mail, "id" | "kind" | "subject">,
   blocks: readonly Block[],
 ): Mail => ({
-  ...{ id: `${id}-${to.id}`.slice(0, 120), kind, subject: subject.slice(0, 200), about: [] },
+  id: `${id}-${to.id}`.slice(0, 120),
+  kind,
+  subject: subject.slice(0, 200),
+  about: [],
   to: { personId: to.id, name: to.name, email: to.email },
   ...letter([paragraph(words.hello(to.name)), ...blocks]),
 });

@@ -17,8 +17,14 @@ import { mayRemind } from "./desk.rules.ts";
 
 type Reminding = Pick<
   World,
-  | ("clock" | "links" | "mailer" | "mailRecords" | "nominations")
-  | ("publicUrl" | "registry" | "sessions")
+  | "clock"
+  | "links"
+  | "mailer"
+  | "mailRecords"
+  | "nominations"
+  | "publicUrl"
+  | "registry"
+  | "sessions"
 >;
 
 /** What became of a reminder. */
@@ -116,7 +122,9 @@ const note = async (
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
     const nomination = await nominations.save({
-      ...{ before, after: { ...before, updatedAt: at }, stage },
+      before,
+      after: { ...before, updatedAt: at },
+      stage,
       events: [{ kind: "reminded", at, actor: actorIn(seat), facts }],
     });
     return [{ ...wanted, nomination }];

@@ -60,13 +60,18 @@ const followed = (
   return {
     after: {
       ...draft,
-      ...{ ownerId: unit.id, nominee: { ...nominee, name, organisationId: unit.id } },
+      ownerId: unit.id,
+      nominee: { ...nominee, name, organisationId: unit.id },
       // The province may have been corrected after the draft was begun.
-      ...{ province: unit.province, allianceId, updatedAt: at },
+      province: unit.province,
+      allianceId,
+      updatedAt: at,
     },
     events: [
       {
-        ...{ kind: "described", at, actor: { kind: "system" } },
+        kind: "described",
+        at,
+        actor: { kind: "system" },
         facts: {
           organisation: unit.id,
           ...(name !== nominee.name && { name, formerName: nominee.name }),

@@ -79,7 +79,11 @@ export const stallOf = (standing: Standing, now: Instant): Stall | undefined => 
     names: readonly string[] = [],
     more: Partial<Stall> = {},
   ): Stall => ({
-    ...{ nominationId: nomination.id, kind, since, names: [...names], ...more },
+    nominationId: nomination.id,
+    kind,
+    since,
+    names: [...names],
+    ...more,
     seen: seenAs(kind, nomination),
   });
   const { since } = nomination;
@@ -156,6 +160,12 @@ const idle = (
  */
 const ofReviewers: readonly EventKind[] = ["question-asked", "office-asked"];
 const ofUnits: readonly EventKind[] = [
-  ...(["described", "file-accepted", "file-removed", "file-moved", "scored"] as const),
-  ...(["question-answered", "report-asked", "report-confirmed"] as const),
+  "described",
+  "file-accepted",
+  "file-removed",
+  "file-moved",
+  "scored",
+  "question-answered",
+  "report-asked",
+  "report-confirmed",
 ];

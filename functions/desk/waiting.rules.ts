@@ -30,7 +30,9 @@ const waitingOf = (nomination: Nomination): Omit<Waiting, "count"> | undefined =
   if (!holder || !stage) return undefined;
   const isBack = state === "returned";
   return {
-    ...{ seasonId, awaited: isBack ? "revision" : stage, since: dayOf(since) },
+    seasonId,
+    awaited: isBack ? "revision" : stage,
+    since: dayOf(since),
     placeId: isBack ? allianceId : holder.organisationId,
     ...(due !== undefined && !isFrozen(nomination) && { due: dayOf(due) }),
   };

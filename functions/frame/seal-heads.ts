@@ -22,7 +22,9 @@ export const sealHeads =
       const heads = [...moved, ...others.filter((head) => !held.has(canonical(head)))];
       if (heads.length === 0) return;
       const next = {
-        ...{ number: (last?.number ?? 0) + 1, at: clock.now(), heads },
+        number: (last?.number ?? 0) + 1,
+        at: clock.now(),
+        heads,
         previous: last ? digester(canonical(last)) : chainStart,
       };
       // Somebody else sealed at the same moment: what is left goes into the next one.

@@ -158,8 +158,15 @@ const slotEntry = (
     return required ? "missing" : "optional";
   };
   return {
-    ...{ slot, required, several: slot === "evidence", state: state(), files, refused, reasons },
-    ...{ byScale: false, filled: files.length > 0 },
+    slot,
+    required,
+    several: slot === "evidence",
+    state: state(),
+    files,
+    refused,
+    reasons,
+    byScale: false,
+    filled: files.length > 0,
   };
 };
 
@@ -174,7 +181,10 @@ const scoredEntry = (
       ? []
       : returnReasons.flatMap(({ slot, reason }) => (slot === entry.slot ? [reason] : []));
   return {
-    ...{ ...entry, byScale: true, filled, reasons },
+    ...entry,
+    byScale: true,
+    filled,
+    reasons,
     state: reasons.length > 0 ? "fix" : filled ? "done" : "missing",
   };
 };

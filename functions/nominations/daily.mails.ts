@@ -51,7 +51,11 @@ export const ofToday = (facts: Daily, held: readonly MailRecord[]): Mail | undef
   if (!first) return undefined;
   const { mayWait: _has, subject, ...mail } = first;
   return {
-    ...{ ...mail, ...withOthers(first, others), id, kind: "daily", about: [to.id] },
+    ...mail,
+    ...withOthers(first, others),
+    id,
+    kind: "daily",
+    about: [to.id],
     to: { personId: to.id, name: to.name, email: to.email },
     subject:
       others.length === 0 ? subject : `${subject.slice(0, 170)} (và ${others.length} tin khác)`,
@@ -64,7 +68,9 @@ const daily = (facts: Daily): Mail => {
   const { reviews, returned, more } = waiting;
   const count = `${more ? "hơn " : ""}${reviews.length}`;
   return {
-    ...{ id, kind: "daily", to: { personId: to.id, name: to.name, email: to.email } },
+    id,
+    kind: "daily",
+    to: { personId: to.id, name: to.name, email: to.email },
     subject: subjectOf(facts, count).slice(0, 200),
     ...letter([
       paragraph(`Kính gửi ông/bà ${to.name},`),
@@ -111,7 +117,8 @@ export const urged = (
   const reviews = waiting.filter(({ stage }) => stage.kind === "review");
   const [first] = waiting;
   return {
-    ...{ id, kind: "reminder" },
+    id,
+    kind: "reminder",
     to: { personId: to.id, name: to.name, email: to.email },
     subject: urgedSubject(waiting).slice(0, 200),
     ...letter([
@@ -174,8 +181,14 @@ const linkTo = (to: Person, reviews: readonly Waiting[]): Pick<Mail, "link"> => 
   const { role, organisationId } = first.stage.holder;
   return {
     link: {
-      ...{ purpose: "review", subjectId: to.id, occasion: 1, personId: to.id, email: to.email },
-      ...{ role, organisationId, expires: after(due, graceSeconds) },
+      purpose: "review",
+      subjectId: to.id,
+      occasion: 1,
+      personId: to.id,
+      email: to.email,
+      role,
+      organisationId,
+      expires: after(due, graceSeconds),
       ...(reviews.length === 1 && { soleReview: placeOfReview(first.nomination) }),
     },
   };

@@ -83,6 +83,9 @@ export const linkToOne = (
   link: Link,
   { id: subjectId, visit: occasion, holder, dossierHash }: Nomination,
 ): Link => ({
-  ...{ ...link, subjectId, occasion, dossierHash },
+  ...link,
+  subjectId,
+  occasion,
+  dossierHash,
   ...(holder && { role: holder.role, organisationId: holder.organisationId }),
 });

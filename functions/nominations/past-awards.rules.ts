@@ -26,7 +26,9 @@ export const awardHistory = (
 };
 
 const cooperatives: readonly OrganisationKind[] = [
-  ...(["cooperative", "cooperative-union", "credit-fund"] as const),
+  "cooperative",
+  "cooperative-union",
+  "credit-fund",
 ];
 
 /**

@@ -14,7 +14,8 @@ export const withAwards =
     return candidates.map((candidate) => ({
       ...candidate,
       awards: (histories.get(candidate.nominationId) ?? []).map(({ award, year, revokedBy }) => ({
-        ...{ award, year },
+        award,
+        year,
         ...(revokedBy !== undefined && { revokedBy }),
       })),
     }));

@@ -20,7 +20,8 @@ export const CriterionFields = ({ language, criterion, number, children }: Crite
   const words = scoreWords[language];
   const { name, most, unit, target, source } = criterion;
   const about = [
-    ...[words.most(most), words.unit(unit)],
+    words.most(most),
+    words.unit(unit),
     ...(target === undefined ? [] : [words.target(target)]),
     words.source(source),
   ];

@@ -130,7 +130,12 @@ const sealed = async (
   const sealing = submission(
     {
       nomination: { ...submitted, ...(await sentToCheck(world)(submitted, stage)) },
-      ...{ files, route, stage, next, actor, at },
+      files,
+      route,
+      stage,
+      next,
+      actor,
+      at,
       written: await writtenBy(world, nomination),
     },
     digester,

@@ -12,7 +12,7 @@ import { errandsOf, waitsFor } from "./waits-for.ts";
 /** What it takes to tell people what waits for them. */
 export type Telling = Pick<
   World,
-  ("clock" | "mailer" | "mailRecords" | "nominations") | ("publicUrl" | "registry" | "sessions")
+  "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
 /** The longest time without work, that of Tết, is shorter. */

@@ -24,8 +24,12 @@ export const writeCorrection =
   ): Promise<void> => {
     const { was, now, reason } = correction;
     const facts = {
-      ...{ person: now.id, fromName: was.name, fromEmail: was.email },
-      ...{ toName: now.name, email: now.email, reason },
+      person: now.id,
+      fromName: was.name,
+      fromEmail: was.email,
+      toName: now.name,
+      email: now.email,
+      reason,
       ...(word.proposal && { proposal: word.proposal.id }),
     };
     const mails = recordCorrected(correction);

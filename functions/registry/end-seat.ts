@@ -28,8 +28,12 @@ export const endSeat =
     const body = await registry.organisation(role.organisationId);
     const mails = [seatEnded(role, body?.name ?? role.organisationId, person, last)];
     const facts = {
-      ...{ role: role.role, organisation: role.organisationId },
-      ...{ from: person.id, fromName: person.name, until: last, reason },
+      role: role.role,
+      organisation: role.organisationId,
+      from: person.id,
+      fromName: person.name,
+      until: last,
+      reason,
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };
     await registry.endSeat(

@@ -30,8 +30,11 @@ export const giveRoles =
     if (!organisation) throw new NotFound("organisation");
     const mails = [rolesGiven({ roles, organisation, next, day, publicUrl })];
     const facts = {
-      ...{ role: roles.join(" "), organisation: organisationId },
-      ...{ to: next.id, toName: next.name, email: next.email },
+      role: roles.join(" "),
+      organisation: organisationId,
+      to: next.id,
+      toName: next.name,
+      email: next.email,
       ...(reason && { reason }),
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };

@@ -12,7 +12,9 @@ export const mergerLine = ({ heir, before }: Merger): string =>
 
 /** How the log names a merger. */
 export const mergerFacts = (merger: Merger, reason: string): Readonly<Record<string, string>> => ({
-  ...{ organisation: merger.heir.id, merges: mergerLine(merger), reason },
+  organisation: merger.heir.id,
+  merges: mergerLine(merger),
+  reason,
   ...(merger.undone && { undone: "yes" }),
 });
 

@@ -68,9 +68,12 @@ export const seatFacts = (
   from: Pick<Person, "id" | "name"> | undefined,
   { id, name, email }: Person,
 ): Readonly<Record<string, string>> => ({
-  ...{ role, organisation: organisationId },
+  role,
+  organisation: organisationId,
   ...(from && { from: from.id, fromName: from.name }),
-  ...{ to: id, toName: name, email },
+  to: id,
+  toName: name,
+  email,
 });
 
 /**

@@ -31,7 +31,10 @@ export const proofMail = (
   email: string,
   { kind, subject, tell, wrong, url, expires }: Proof,
 ): Mail => ({
-  ...{ id, kind, subject, about: [] },
+  id,
+  kind,
+  subject,
+  about: [],
   to: { personId: "applicant", name: email, email },
   ...letter([
     { kind: "paragraph", text: words.hello },

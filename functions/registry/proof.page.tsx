@@ -27,7 +27,11 @@ export const ProofPage = ({ frame, at, typed, code = "", refused }: Props) => {
       <form method="post" action={at.code}>
         <Kept typed={typed} />
         <TextField
-          {...{ language, errors, name: "code", label: words.code, hint: words.codeHint }}
+          language={language}
+          errors={errors}
+          name="code"
+          label={words.code}
+          hint={words.codeHint}
           value={code}
           inputmode="numeric"
           autocomplete="one-time-code"

@@ -59,9 +59,13 @@ export const proposeChange =
     const facts = namedInLog(proposal) ?? seatFacts(proposal.seat, leaving, next);
     const mails = await asking(world, proposal, leaving, voices);
     const event: NewSeatEvent = {
-      ...{ kind: "proposed", at: proposal.at, actor: actorIn(by.seat) },
+      kind: "proposed",
+      at: proposal.at,
+      actor: actorIn(by.seat),
       facts: {
-        ...{ ...facts, reason, proposal: proposal.id },
+        ...facts,
+        reason,
+        proposal: proposal.id,
         ...(corrects && { fromEmail: corrects.email }),
         ...(ends !== undefined && { until: ends }),
       },
@@ -91,13 +95,32 @@ const proposalOf = (
   { clock, digester }: Pick<World, "clock" | "digester">,
   wanted: Wanted,
 ): SeatProposal => {
-  const { by, seat, leaving, next, signsAs, reason, shown } = wanted;
-  const { removes, corrects, merges, regulates, ends } = wanted;
+  const {
+    by,
+    seat,
+    leaving,
+    next,
+    signsAs,
+    reason,
+    shown,
+    removes,
+    corrects,
+    merges,
+    regulates,
+    ends,
+  } = wanted;
   const at = clock.now();
   const { role, organisationId } = seat;
   const from = leaving?.id;
   const named = [
-    ...[role, organisationId, from, next.email, signsAs, reason, by.person.id, shown],
+    role,
+    organisationId,
+    from,
+    next.email,
+    signsAs,
+    reason,
+    by.person.id,
+    shown,
     next.name,
     ...(merges ? [JSON.stringify(merges)] : []),
     ...(regulates ? [JSON.stringify(regulates)] : []),
@@ -108,7 +131,10 @@ const proposalOf = (
   const lastDay = last && endOfDay(last);
   return {
     id: `h-${digester(JSON.stringify(named)).slice(0, 16)}` satisfies Id,
-    ...{ seat: { role, organisationId }, reason, at, version: 0 },
+    seat: { role, organisationId },
+    reason,
+    at,
+    version: 0,
     ...(from !== undefined && { from }),
     ...(signsAs !== undefined && { signsAs }),
     ...(removes !== undefined && { removes }),
@@ -137,9 +163,14 @@ const asking = async (
   return voices.map(({ person, role }) => ({
     ...proposed(facts, person, url),
     link: {
-      ...{ purpose: "seat", subjectId: proposal.id, occasion: 1 },
-      ...{ personId: person.id, email: person.email, expires: proposal.expires },
-      ...{ role: role.role, organisationId: role.organisationId },
+      purpose: "seat",
+      subjectId: proposal.id,
+      occasion: 1,
+      personId: person.id,
+      email: person.email,
+      expires: proposal.expires,
+      role: role.role,
+      organisationId: role.organisationId,
     },
   }));
 };

@@ -64,7 +64,9 @@ export const regulationProposed = ({ proposal }: Facts, to: Person, url: string)
 /** Tells whoever proposed a rule that somebody said no. */
 export const regulationRefused = ({ proposal: { id, regulates } }: Facts, to: Person, by: string) =>
   roleMail(
-    ...(["seat-refused", `seat-refused-${id}`, to] as const),
+    "seat-refused",
+    `seat-refused-${id}`,
+    to,
     words.refused.subject(regulates?.number ?? ""),
     [{ kind: "paragraph", text: words.refused.tell(by) }, rowsOf(regulates)],
   );
@@ -72,7 +74,9 @@ export const regulationRefused = ({ proposal: { id, regulates } }: Facts, to: Pe
 /** Tells whoever proposed a rule that it will count. */
 export const regulationAgreed = ({ proposal: { id, regulates } }: Facts, to: Person, by: string) =>
   roleMail(
-    ...(["seat-changed", `regulation-agreed-${id}`, to] as const),
+    "seat-changed",
+    `regulation-agreed-${id}`,
+    to,
     words.agreed.subject(regulates?.number ?? ""),
     [{ kind: "paragraph", text: words.agreed.tell(by) }, rowsOf(regulates)],
   );
@@ -85,7 +89,9 @@ export const regulationWithdrawn = (
   by: string,
 ): Mail =>
   roleMail(
-    ...(["seat-changed", `regulation-withdrawn-${id}`, to] as const),
+    "seat-changed",
+    `regulation-withdrawn-${id}`,
+    to,
     words.withdrawn.subject(regulates?.number ?? ""),
     [
       { kind: "paragraph", text: words.withdrawn.tell(by) },

@@ -66,8 +66,12 @@ const countedAgain = (session: Session, regulation: VoteRegulation): Session => 
     const { round, damage } = stored;
     if (called(candidatesOf(again, round)) !== called(stored.candidates)) break;
     const { candidates, ...numbers } = tally({
-      ...{ session: asCounted(again, stored), round, day, ballots: ballotsOf(stored) },
-      ...{ gone: leftOut(stored, "withdrawn"), frozen: leftOut(stored, "frozen") },
+      session: asCounted(again, stored),
+      round,
+      day,
+      ballots: ballotsOf(stored),
+      gone: leftOut(stored, "withdrawn"),
+      frozen: leftOut(stored, "frozen"),
       damaged: damage !== undefined,
     });
     const counted = candidates.map((one) => ({ reasons: [], entries: [], ...one }));

@@ -25,8 +25,14 @@ export const checkFile =
   (
     world: Pick<
       World,
-      | ("clock" | "digester" | "files" | "inspector")
-      | ("nominations" | "opinionScans" | "peopleLists" | "sessions")
+      | "clock"
+      | "digester"
+      | "files"
+      | "inspector"
+      | "nominations"
+      | "opinionScans"
+      | "peopleLists"
+      | "sessions"
     >,
   ) =>
   async (event: ReceivedFile): Promise<CheckedFile> => {

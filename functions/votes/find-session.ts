@@ -101,7 +101,8 @@ export const seenSessions =
       const own = clusters[years.indexOf(season.year)] ?? [];
       const items = parts[at]?.items ?? [];
       return {
-        ...{ season, clusters: own },
+        season,
+        clusters: own,
         sessions: items.filter((session) => maySeeSession(viewer, session, own)),
       };
     });

@@ -111,8 +111,12 @@ const passingOf = async (
   const at = world.clock.now();
   const seats = await world.registry.seatsOf(next.id, dayOf(at));
   return {
-    ...{ by, at, memberId: listed.personId },
-    ...{ personId: next.id, name: next.name, email: next.email },
+    by,
+    at,
+    memberId: listed.personId,
+    personId: next.id,
+    name: next.name,
+    email: next.email,
     recusedFrom: await recusalsOf(world)([listed, ...seats], candidates),
   };
 };
@@ -156,8 +160,14 @@ const exchangeSeat = (
     if (new Set(after).size < after.length) return "is-member";
     const deputy = mandates.find(({ memberId }) => memberId === member.personId);
     const succession: Succession = {
-      ...{ sessionId: session.id, round: session.round, memberId: member.personId },
-      ...{ personId, name, email, recusedFrom, at },
+      sessionId: session.id,
+      round: session.round,
+      memberId: member.personId,
+      personId,
+      name,
+      email,
+      recusedFrom,
+      at,
       ...(deputy && { ended: ofMember(deputy) }),
     };
     const outcome = await world.seating.passOn(succession, world.clock.now(), seen);

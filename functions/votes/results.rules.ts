@@ -86,8 +86,17 @@ const sentencesWithoutCounts: ReadonlySet<CandidateResult["why"]> = new Set([
 export const resultSentence = (
   result: Pick<
     PublishedResult,
-    | ("why" | "outcome" | "agree" | "disagree" | "returned" | "abstain" | "basis" | "needed")
-    | ("rank" | "workers" | "withheld")
+    | "why"
+    | "outcome"
+    | "agree"
+    | "disagree"
+    | "returned"
+    | "abstain"
+    | "basis"
+    | "needed"
+    | "rank"
+    | "workers"
+    | "withheld"
   >,
   round: number,
   language: Language,

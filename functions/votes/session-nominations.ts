@@ -66,7 +66,8 @@ export const anybodyWaits =
   };
 
 const placeOf = ({ id: seasonId }: Season, body: SessionBody) => ({
-  ...{ seasonId, body: body.kind },
+  seasonId,
+  body: body.kind,
   clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
 });
 

@@ -27,7 +27,10 @@ type Casting = { readonly personId: string; readonly name: string };
 
 /** What brings the ballot of a round to whoever casts it. */
 const invitations = new Set<MailKind>([
-  ...(["ballot-asked", "ballot-extended", "deputy-asked", "seat-passed"] as const),
+  "ballot-asked",
+  "ballot-extended",
+  "deputy-asked",
+  "seat-passed",
 ]);
 
 /**

@@ -81,7 +81,9 @@ export const senderOf = (stack: Stack, { domain, mailFrom }: Settings): Sender =
       arnFormat: ArnFormat.SLASH_RESOURCE_NAME,
     });
   return {
-    ...{ domain, name, address },
+    domain,
+    name,
+    address,
     arns: [arn("identity", domain), arn("configuration-set", configurationSetName)],
   };
 };

@@ -80,8 +80,15 @@ const patience = 2_000;
 
 /** Starts everything that the product runs on, in this process and over one data folder. */
 export const startHost = async (options: HostOptions): Promise<Host> => {
-  const { dataDir, port, clockStart, functions = manifest, outside = process.env } = options;
-  const { keep = keptInMemory, fell = report } = options;
+  const {
+    dataDir,
+    port,
+    clockStart,
+    functions = manifest,
+    outside = process.env,
+    keep = keptInMemory,
+    fell = report,
+  } = options;
   // Lambda's time zone, so that a date that forgets to name its own is wrong here too.
   process.env["TZ"] = "UTC";
 
@@ -114,7 +121,10 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   const seal = openSealFolder(outside["SEAL_DIR"]);
   const demo = showsDemonstration(folder.path, outside);
   const services = await startServices({
-    ...{ folder: folder.path, access, clock, outside },
+    folder: folder.path,
+    access,
+    clock,
+    outside,
     signingKey: seal?.key,
     callTask: callTask(invoke, (name) => name in functions, outside["AWS_ENDPOINT_URL_LAMBDA"]),
     ...hearEvents(functions, invoke),
@@ -127,13 +137,22 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   const machines = await ensureMachines(endpoints.states, access);
   const database = isBesideDatabase ? services.dynamodb : undefined;
   const envOf = settingsOf({
-    ...{ functions, access, machines, publicUrl: door.url },
+    functions,
+    access,
+    machines,
+    publicUrl: door.url,
     endpoints: (await options.detour?.(endpoints)) ?? endpoints,
-    ...{ seal: sealSettings(outside), helpLine: helpLineSet(outside) },
+    seal: sealSettings(outside),
+    helpLine: helpLineSet(outside),
     demoPeople: demo ? signInPath : "",
   });
   const running = functionRunner({
-    ...{ functions, bundle, clock, envOf, keep, database: database?.as },
+    functions,
+    bundle,
+    clock,
+    envOf,
+    keep,
+    database: database?.as,
     log: log("functions.jsonl"),
   });
   started.defer(() =>
@@ -159,8 +178,15 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
 
   const executions = () => services.states?.executions() ?? [];
   const own = ownPaths({
-    ...{ invoke, later: later.call, clock, publicUrl: door.url, endpoints, mailbox, executions },
-    ...{ access, people: demo ? people() : [] },
+    invoke,
+    later: later.call,
+    clock,
+    publicUrl: door.url,
+    endpoints,
+    mailbox,
+    executions,
+    access,
+    people: demo ? people() : [],
   });
   door.serve(gateway({ functions, invoke, clock, log: log("requests.jsonl"), own }));
   started.defer(door.close);
@@ -170,7 +196,14 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
 
   const everything = started.move();
   return {
-    ...{ url: door.url, folder: folder.path, demo, endpoints, clock, access, mailbox, executions },
+    url: door.url,
+    folder: folder.path,
+    demo,
+    endpoints,
+    clock,
+    access,
+    mailbox,
+    executions,
     tableRequests: () => database?.asked() ?? 0,
     invoke: invokeOrThrow(invoke),
     settled: async () => {

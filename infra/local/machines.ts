@@ -16,7 +16,9 @@ export const ensureMachines = async (url: string, access: Access): Promise<Machi
     const definition = withArns(source, tasks);
     try {
       const made = await call("CreateStateMachine", {
-        ...{ name: machineName(machine), definition, roleArn },
+        name: machineName(machine),
+        definition,
+        roleArn,
       });
       return typeof made["stateMachineArn"] === "string"
         ? made["stateMachineArn"]

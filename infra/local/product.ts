@@ -5,8 +5,11 @@ export const product = {
   tables: { work: "suy-ton", ballots: "suy-ton-ballots" },
   buckets: { dossiers: "suy-ton-dossiers", decisions: "suy-ton-decisions" },
   keys: {
-    ...{ ballots: "alias/ballots", stamps: "alias/stamps", access: "alias/access" },
-    ...{ checkpoints: "alias/checkpoints", decisions: "alias/decisions" },
+    ballots: "alias/ballots",
+    stamps: "alias/stamps",
+    access: "alias/access",
+    checkpoints: "alias/checkpoints",
+    decisions: "alias/decisions",
   },
   mailFrom: "Suy Tôn <khong-tra-loi@suyton.example>",
   helpLine: "024 0000 0000 (số mẫu)",

@@ -83,7 +83,8 @@ export const startQuietHost = async (
     ),
     s3: await starting("s3", (own) => startS3({ folder: own, clock, access, buckets })),
     kms: await starting("kms", (own) => startKms({ folder: own, access, signingKey: seal?.key })),
-    ...{ states: nowhere, ses: nowhere },
+    states: nowhere,
+    ses: nowhere,
   };
   await readTableFormat(endpoints.dynamodb, access);
 
@@ -91,8 +92,14 @@ export const startQuietHost = async (
   started.defer(bundle.close);
   const machines = { nomination: nowhere, session: nowhere, decision: nowhere };
   const envOf = settingsOf({
-    ...{ functions, access, endpoints, machines, publicUrl: nowhere },
-    ...{ seal: sealSettings(outside), helpLine: product.helpLine, demoPeople: "" },
+    functions,
+    access,
+    endpoints,
+    machines,
+    publicUrl: nowhere,
+    seal: sealSettings(outside),
+    helpLine: product.helpLine,
+    demoPeople: "",
   });
   const log = logFile(join(folder.path, "logs", "verify.jsonl"), () => undefined);
   started.defer(log.flush);

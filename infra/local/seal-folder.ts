@@ -47,7 +47,9 @@ export const placeSeal = async (
   // Loaded only here: a host with the sample seal has no use for it.
   const { DeleteObjectCommand, PutObjectCommand, S3Client } = await import("@aws-sdk/client-s3");
   const client = new S3Client({
-    ...{ endpoint, region: product.region, forcePathStyle: true },
+    endpoint,
+    region: product.region,
+    forcePathStyle: true,
     credentials: access.keysOf(operator),
   });
   for (const name of names) {

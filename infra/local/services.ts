@@ -49,8 +49,7 @@ const buckets: Buckets = {
 
 /** Starts every service that was not set from outside, on the ports of the last time. */
 export const startServices = async (parts: ServiceParts): Promise<Services> => {
-  const { folder, access, clock, outside, callTask, signingKey } = parts;
-  const { fileReceived, mailBounced } = parts;
+  const { folder, access, clock, outside, callTask, signingKey, fileReceived, mailBounced } = parts;
   const onKeptPort = keptPorts(folder);
   await using started = new AsyncDisposableStack();
 
@@ -75,7 +74,11 @@ export const startServices = async (parts: ServiceParts): Promise<Services> => {
     starting("dynamodb", (port, own) => startDynamodb({ folder: own, access, tables, port })),
     starting("s3", (port, own) =>
       startS3({
-        ...{ folder: own, clock, access, buckets, port },
+        folder: own,
+        clock,
+        access,
+        buckets,
+        port,
         onCreated: (bucket, key, versionId, size) => fileReceived({ bucket, key, versionId, size }),
       }),
     ),

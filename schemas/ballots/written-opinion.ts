@@ -19,7 +19,9 @@ const KeptReading = z.object({ by: Slug, at: Instant, sealed: z.string() });
  * that nobody who reads the tables can use it for somebody else, or know it again in the box.
  */
 export const AgreedBallot = z.object({
-  ...{ personId: Slug, enteredBy: Slug, comparedBy: Slug },
+  personId: Slug,
+  enteredBy: Slug,
+  comparedBy: Slug,
   ballot: StampedBallot,
 });
 export type AgreedBallot = z.infer<typeof AgreedBallot>;

@@ -37,12 +37,20 @@ const people: Bilingual = { vi: "người", en: "people" };
 const millions: Bilingual = { vi: "triệu đồng", en: "million đồng" };
 
 const count = (key: string, vi: string, en: string, unit = people, required = false): Figure => ({
-  ...{ key, label: { vi, en }, unit, required },
-  ...{ money: false, most: 1_000_000 },
+  key,
+  label: { vi, en },
+  unit,
+  required,
+  money: false,
+  most: 1_000_000,
 });
 const money = (key: string, vi: string, en: string, most: number, required = false): Figure => ({
-  ...{ key, label: { vi, en }, unit: millions, required },
-  ...{ money: true, most },
+  key,
+  label: { vi, en },
+  unit: millions,
+  required,
+  money: true,
+  most,
 });
 
 /** The share of women, of those whom `workers` counts. */
@@ -161,7 +169,8 @@ const office: Outline = {
     women,
     count("units", "Đơn vị thành viên", "Member units", { vi: "đơn vị", en: "units" }),
     count("founded", "Hợp tác xã mới thành lập", "Cooperatives founded", {
-      ...{ vi: "hợp tác xã", en: "cooperatives" },
+      vi: "hợp tác xã",
+      en: "cooperatives",
     }),
     count("trained", "Lượt người được tập huấn", "People trained"),
     money("lent", "Vốn cho vay, hỗ trợ", "Loans and support", 1_000_000),

@@ -44,7 +44,10 @@ export const ballotsOverHttp = async (): Promise<Figure[]> => {
   });
   const told = performance.now() - begun - cast;
   const figure = (name: string, value: number, unit: Figure["unit"]): Figure => ({
-    ...{ subject, figure: name, value, unit },
+    subject,
+    figure: name,
+    value,
+    unit,
   });
   return [
     figure("the page of 60 nominees, p50", median(pages), "ms"),
@@ -83,7 +86,10 @@ const openVote = async (host: Season): Promise<void> => {
   await host.invoke("LoadRegistry", {
     people: members.map(({ id, voter: { name, email } }) => ({ id, name, email })),
     roles: members.map(({ id, voter: { role, organisationId } }) => ({
-      ...{ role, organisationId, personId: id, from: "2021-01-01" },
+      role,
+      organisationId,
+      personId: id,
+      from: "2021-01-01",
     })),
   });
   const before = { ...process.env };
@@ -107,7 +113,9 @@ const openVote = async (host: Season): Promise<void> => {
       aSession(
         {},
         {
-          ...{ id: sessionId, opensAt: "2022-10-01T01:00:00.000Z", candidates },
+          id: sessionId,
+          opensAt: "2022-10-01T01:00:00.000Z",
+          candidates,
           electorate: members.map(({ voter }) => voter),
         },
       ),

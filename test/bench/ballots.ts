@@ -54,7 +54,10 @@ const measured = async (parts: World): Promise<Figure[]> => {
     { subject, figure: "count of 60 voters", value: median(counts[60]) / 1000, unit: "s" },
     { subject, figure: "count of 120 voters", value: median(counts[120]) / 1000, unit: "s" },
     ...([60, 120] as const).map((voters): Figure => ({
-      ...{ subject, figure: `count, ${voters} voters against 30`, unit: "×", aim: linear[voters] },
+      subject,
+      figure: `count, ${voters} voters against 30`,
+      unit: "×",
+      aim: linear[voters],
       // The fastest of each: what else runs on the machine can only make a count slower.
       value: Math.min(...counts[voters]) / Math.min(...counts[30]),
     })),

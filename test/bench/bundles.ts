@@ -67,8 +67,11 @@ const besideClient = async (
       ...files
         .filter(({ name }) => "routes" in (pages.get(name) ?? {}) && name !== "ServeAssets")
         .map(({ name, path }): Figure => ({
-          ...{ subject, figure: figure(name), value: beside(path) },
-          ...{ unit: "×", aim: clientsAim },
+          subject,
+          figure: figure(name),
+          value: beside(path),
+          unit: "×",
+          aim: clientsAim,
         })),
     ];
   } finally {

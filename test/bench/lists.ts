@@ -67,7 +67,8 @@ export const lists = async (): Promise<Figure[]> => {
   if (!again.result.text.includes(sheetWords.vi.unchanged)) throw new Error(again.result.text);
   const whole = checked.taken.value + written.taken.value;
   return [
-    ...[checked.taken, written.taken],
+    checked.taken,
+    written.taken,
     {
       ...written.taken,
       figure: `${many} rows, processor time in all`,
@@ -75,7 +76,8 @@ export const lists = async (): Promise<Figure[]> => {
       aim: secondsAim,
     },
     { ...written.taken, figure: `${many} rows, checked and written`, value: seconds, aim: 60 },
-    ...[sent.taken, again.taken],
+    sent.taken,
+    again.taken,
     { subject, figure: "memory afterwards", value: megabytesOfGroup(host.group), unit: "MB" },
     ...few,
     ...(await look(`with ${many}`)),
@@ -88,11 +90,19 @@ const listOf = (count: number): Promise<Uint8Array> =>
   writeWorkbook({
     sheets: [
       {
-        ...{ name: sheetTexts.list, notes: [], columns: Object.values(sheetTexts.heads) },
+        name: sheetTexts.list,
+        notes: [],
+        columns: Object.values(sheetTexts.heads),
         rows: Array.from({ length: count }, (_, at) => [
-          ...[null, "Hợp tác xã", `Hợp tác xã Nông nghiệp Măng Đen ${at}`, null],
-          ...[provinces[at % provinces.length] ?? "", `xã Măng Đen ${at}`, null],
-          ...[`Nguyễn Thị Lụa ${at}`, `lua-${at}@mang-den.example`],
+          null,
+          "Hợp tác xã",
+          `Hợp tác xã Nông nghiệp Măng Đen ${at}`,
+          null,
+          provinces[at % provinces.length] ?? "",
+          `xã Măng Đen ${at}`,
+          null,
+          `Nguyễn Thị Lụa ${at}`,
+          `lua-${at}@mang-den.example`,
         ]),
       },
     ],

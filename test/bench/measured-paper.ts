@@ -42,7 +42,8 @@ export const measuredPaper = async (
     { ...of("ours to pdfkit's"), value: median(whole) / median(other), unit: "×", aim: 1 },
     {
       ...of("signed file"),
-      ...{ value: signed.length / 1000, unit: "KB" },
+      value: signed.length / 1000,
+      unit: "KB",
       ...(kilobytes !== undefined && { aim: kilobytes }),
     },
   ];

@@ -59,7 +59,8 @@ export const pagesAtAnySize = async (): Promise<Figure[]> => {
       for (const [what, figure] of Object.entries(named) as [keyof Reads, string][]) {
         figures.push({
           subject: `${name}, ${stored.toLocaleString("en")} nominations`,
-          ...{ figure, value: reads[what] },
+          figure,
+          value: reads[what],
           // A file is the whole of a list, up to its limit.
           ...(!isFile.test(name) && { aim: aims[what] }),
           unit: what === "kilobytes" ? "KB" : "count",

@@ -41,7 +41,9 @@ const byKms = async (): Promise<Figure> => {
   const access = accessFor("bench");
   const kms = await startKms({ folder, access });
   const client = new KMSClient({
-    ...{ endpoint: kms.url, region: "local", credentials: access.keysOf(operator) },
+    endpoint: kms.url,
+    region: "local",
+    credentials: access.keysOf(operator),
   });
   try {
     const signer = kmsSigner("alias/decisions", undefined, client);

@@ -14,8 +14,10 @@ export const stampedPaper = async (what: string, paper: DecisionPaper): Promise<
   const authority = { authority: true, key: largeKey() };
   const root = aCertificate({ name: "Cơ quan chứng thực số quốc gia (thử)", ...authority });
   const middle = aCertificate({
-    ...{ name: "Tổ chức cung cấp dịch vụ chứng thực chữ ký số (thử)", by: root },
-    ...{ authority: true, key: largeKey() },
+    name: "Tổ chức cung cấp dịch vụ chứng thực chữ ký số (thử)",
+    by: root,
+    authority: true,
+    key: largeKey(),
   });
   const own = aCertificate({ name: "Liên minh (thử)", by: middle, key: anRsaKey() });
 
@@ -32,7 +34,9 @@ export const stampedPaper = async (what: string, paper: DecisionPaper): Promise<
       name: "Liên minh Hợp tác xã Việt Nam",
     });
     return {
-      ...{ subject: "decisions on paper", unit: "KB", aim: 120 },
+      subject: "decisions on paper",
+      unit: "KB",
+      aim: 120,
       figure: `${what}: signed by a chain of three, with a time stamp`,
       value: signed.length / 1000,
     };

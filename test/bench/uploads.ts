@@ -31,8 +31,11 @@ export const uploads = async (): Promise<Figure[]> => {
     { ...time, figure: "a PDF of 10 MB, p50", value: median(ofScan) },
     { ...time, figure: `a dossier of ${dossier.length} files, p50`, value: median(ofDossier) },
     {
-      ...{ subject, figure: "a PDF of 10 MB, memory of a process", unit: "MB" },
-      ...{ value: await megabytesFor(scan), aim: megabytesAim },
+      subject,
+      figure: "a PDF of 10 MB, memory of a process",
+      unit: "MB",
+      value: await megabytesFor(scan),
+      aim: megabytesAim,
     },
   ];
 };

@@ -31,7 +31,8 @@ export const votedSession = async (
   const casts: number[] = [];
   const cast = async (at: number, personId: string): Promise<void> => {
     const answers = candidates.map(({ nominationId }, place): Answer => ({
-      ...{ nominationId, choice: (at + place) % 7 === 0 ? "disagree" : "agree" },
+      nominationId,
+      choice: (at + place) % 7 === 0 ? "disagree" : "agree",
     }));
     const begun = performance.now();
     const ballot = { sessionId: id, round: 1, receipt: random.receipt(), answers };

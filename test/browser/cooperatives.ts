@@ -9,7 +9,12 @@ export const officerOf = (nominee: string): string => {
 
 /** A cooperative that is not on record, and who asks for it. */
 export const asking = {
-  ...{ unit: "Hợp tác xã Cà phê Ia Dêr", registrationNumber: "5901 234 567", province: "Gia Lai" },
-  ...{ place: "xã Ia Dêr, huyện Ia Grai", name: "Rơ Mah H’Bông", position: "Giám đốc" },
-  ...{ phone: "0912 345 678", email: "hbong@iader.example" },
+  unit: "Hợp tác xã Cà phê Ia Dêr",
+  registrationNumber: "5901 234 567",
+  province: "Gia Lai",
+  place: "xã Ia Dêr, huyện Ia Grai",
+  name: "Rơ Mah H’Bông",
+  position: "Giám đốc",
+  phone: "0912 345 678",
+  email: "hbong@iader.example",
 };

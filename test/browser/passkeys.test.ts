@@ -19,8 +19,12 @@ afterAll(() => browser.close());
 const withAuthenticator = async (devtools: CDPSession, transport: "internal" | "usb") => {
   const { authenticatorId } = await devtools.send("WebAuthn.addVirtualAuthenticator", {
     options: {
-      ...{ protocol: "ctap2", transport, hasResidentKey: true, hasUserVerification: true },
-      ...{ isUserVerified: true, automaticPresenceSimulation: true },
+      protocol: "ctap2",
+      transport,
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+      automaticPresenceSimulation: true,
     },
   });
   return () => devtools.send("WebAuthn.removeVirtualAuthenticator", { authenticatorId });
@@ -32,7 +36,9 @@ const proposal = async (): Promise<string> => {
   const path = "/registry/roles/lien-minh-htx-viet-nam/desk";
   const form = await administrator.open(path);
   await administrator.send(form, ({ action }) => new URL(action).pathname === path, {
-    ...{ from: "p-tccb-2", name: "Người Thay", email: "thay-tccb@lmhtxvn.example" },
+    from: "p-tccb-2",
+    name: "Người Thay",
+    email: "thay-tccb@lmhtxvn.example",
     reason: "Chuyển công tác từ tháng này.",
   });
   return linkMailedTo(url, member, "seat", "Người Thay");

@@ -194,7 +194,8 @@ describe("what is told to programs", () => {
 
 describe("whoever may not", () => {
   const problem = (status: number, title: string, more: object = {}) => ({
-    ...{ status, type: "application/problem+json" },
+    status,
+    type: "application/problem+json",
     body: expect.objectContaining({ status, title, ...more }) as unknown,
   });
 

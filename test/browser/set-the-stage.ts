@@ -77,16 +77,23 @@ export const setTheStage = async (season: Season): Promise<Stage> => {
     stableId("n", `${of} ${award} ${named(nominee)}`);
 
   const open = await openSession(url, {
-    ...{ opener: cast.voters["Gia Lai"], season: "co-thi-dua-2022", body: "cluster" },
+    opener: cast.voters["Gia Lai"],
+    season: "co-thi-dua-2022",
+    body: "cluster",
     title: cluster,
     candidates: [named("htx-cong-bang-po-ko"), named("lien-minh-htx-dak-lak")],
-    ...{ date: "2022-10-16", time: "17:00" },
+    date: "2022-10-16",
+    time: "17:00",
     note: "Mỗi đơn vị chọn không quá ba tập thể để đề nghị tặng Cờ thi đua năm 2022.",
   });
   const announced = await openSession(url, {
-    ...{ opener: cast.desk, season: "bang-khen-2022", body: "council", title: council },
+    opener: cast.desk,
+    season: "bang-khen-2022",
+    body: "council",
+    title: council,
     candidates: [named("htx-cong-bang-thuan-an")],
-    ...{ date: "2022-10-14", time: "17:00" },
+    date: "2022-10-14",
+    time: "17:00",
     note: "",
   });
   for (const member of cast.council) await castBallot(url, member, council, () => "agree");
@@ -115,11 +122,9 @@ export const setTheStage = async (season: Season): Promise<Stage> => {
   await season.settled();
 
   return {
-    ...{
-      url,
-      store: season.endpoints.s3,
-      sessions: { open, announced },
-    },
+    url,
+    store: season.endpoints.s3,
+    sessions: { open, announced },
     receipt: await receiptMailedTo(url, cast.council[0] ?? ""),
     decision: "/verify/1/2022",
     campaign: await openCampaign(url),
@@ -195,7 +200,8 @@ const freezeIt = async (url: string, id: string): Promise<void> => {
   const path = `/desk/nominations/${id}/freeze`;
   const form = await desk.open(path);
   await desk.send(form, ({ action }) => new URL(action).pathname === path, {
-    ...{ kind: "inspection", paper: "Công văn số 21/BC-LM ngày 05/8/2022" },
+    kind: "inspection",
+    paper: "Công văn số 21/BC-LM ngày 05/8/2022",
     note: "Chờ kết luận của Thanh tra tỉnh Gia Lai, dự kiến trong tháng 11.",
   });
 };
@@ -205,7 +211,9 @@ const proposeDeputy = async (url: string): Promise<void> => {
   const path = "/registry/roles/lien-minh-htx-viet-nam/chairman";
   const form = await administrator.open(path);
   await administrator.send(form, ({ action }) => new URL(action).pathname === path, {
-    ...{ name: "Trần Thị Phó", email: "phochutich@lmhtxvn.example", signsAs: "deputy" },
+    name: "Trần Thị Phó",
+    email: "phochutich@lmhtxvn.example",
+    signsAs: "deputy",
     reason: "Chủ tịch đi công tác nước ngoài đến hết tháng.",
   });
 };
@@ -234,7 +242,8 @@ const writeForCooperative = async (url: string): Promise<string> => {
     return reviewer.send(page, (form) => new URL(form.action).pathname === action, fields);
   };
   await send(`/nominations/new?season=bang-khen-2022&award=MERIT_BCH&unit=${writtenFor}`, {
-    ...{ id, who: "unit" },
+    id,
+    who: "unit",
   });
   await send(`/nominations/${id}/details`, {
     achievements: "Doanh thu năm 2021 tăng 12 %, nộp ngân sách 310 triệu đồng.",

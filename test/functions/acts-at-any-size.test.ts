@@ -49,15 +49,22 @@ const acts = (seen: typeof world) => ({
   "beginning a nomination": each((number) =>
     startNomination(seen)(
       by("hoa", {
-        ...{ id: anId("n", 50 + number), season: "nam-2022", award: "MERIT_CHAIR" },
-        ...{ who: "person", personName: `Trần Văn ${number}`, position: "Giám đốc" },
+        id: anId("n", 50 + number),
+        season: "nam-2022",
+        award: "MERIT_CHAIR",
+        who: "person",
+        personName: `Trần Văn ${number}`,
+        position: "Giám đốc",
       }),
     ),
   ),
   "entering a cooperative": each((number) =>
     keepOrganisation(seen)(
       by("lan", {
-        ...{ kind: "cooperative", name: `HTX Nam Yang ${number}`, province: "Kon Tum", place: "" },
+        kind: "cooperative",
+        name: `HTX Nam Yang ${number}`,
+        province: "Kon Tum",
+        place: "",
       }),
     ),
   ),

@@ -58,9 +58,14 @@ const register = async () => {
   await world.registry.launch({ ...year, id: anId("c", 1), until, openedAt }, undefined, word);
   await world.registry.keepPledge(
     {
-      ...{ campaignId: year.campaignId, year: 2022, version: 0 },
-      ...{ titles: ["FLAG_VCA"], targets: [] },
-      ...{ organisationId: "htx-po-ko", name: "HTX Pô Kô", allianceId: "lm-kon-tum" },
+      campaignId: year.campaignId,
+      year: 2022,
+      version: 0,
+      titles: ["FLAG_VCA"],
+      targets: [],
+      organisationId: "htx-po-ko",
+      name: "HTX Pô Kô",
+      allianceId: "lm-kon-tum",
       signed: { personId: "hoa", name: "Y Hoa", position: "Giám đốc", at: openedAt },
     },
     undefined,
@@ -78,15 +83,24 @@ const giveBack = async () => {
     after: waiting,
     events: [],
     dossier: {
-      ...{ nominationId: returned, number: 1, hash: "e".repeat(64), nomineeName: "HTX Pô Kô" },
-      ...{ achievements: "", earlierAwards: "", fileIds: [], submittedAt: at },
+      nominationId: returned,
+      number: 1,
+      hash: "e".repeat(64),
+      nomineeName: "HTX Pô Kô",
+      achievements: "",
+      earlierAwards: "",
+      fileIds: [],
+      submittedAt: at,
     },
     stage: {
       ...itsStage(waiting, "review"),
       answer: { outcome: "returned", reasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }] },
       answeredAt: at,
       answeredBy: {
-        ...{ kind: "person", personId: "lan", role: "reviewer", organisationId: "lm-kon-tum" },
+        kind: "person",
+        personId: "lan",
+        role: "reviewer",
+        organisationId: "lm-kon-tum",
       },
     },
   });

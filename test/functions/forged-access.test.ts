@@ -18,8 +18,13 @@ let table: ReturnType<typeof dynamoWorkTable>;
 const chairman = invented.people.find(({ id }) => id === "chu-tich")!;
 const seat = invented.roles.find(({ personId }) => personId === chairman.id)!;
 const aLink = (subject: number): NewLink => ({
-  ...{ purpose: "sign", subjectId: anId("d", subject), occasion: 1, personId: chairman.id },
-  ...{ role: seat.role, organisationId: seat.organisationId, email: chairman.email },
+  purpose: "sign",
+  subjectId: anId("d", subject),
+  occasion: 1,
+  personId: chairman.id,
+  role: seat.role,
+  organisationId: seat.organisationId,
+  email: chairman.email,
   expires: "2022-12-31T00:00:00.000Z",
 });
 const write = (token: string, link: object) =>

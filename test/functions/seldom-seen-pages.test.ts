@@ -36,7 +36,8 @@ beforeAll(async () => {
   await world.nominate(2, "gia-lai");
   const council = { role: "desk", organisationId: nationalAllianceId } as const;
   await world.nominate(3, "gia-lai", {
-    ...{ route: [{ name: "council-vote", secondsToAnswer: 1000 }], holder: council },
+    route: [{ name: "council-vote", secondsToAnswer: 1000 }],
+    holder: council,
   });
   await tie();
   await decision();
@@ -53,31 +54,47 @@ const tie = async () => {
   const counted = aSessionWithResults(opened, [{ votes: agree }, { votes: agree }]);
   await world.sessions.save({ ...counted, state: "tied" });
   links.chair = await world.tokenOf({
-    ...{ purpose: "chair", subjectId: opened.id, occasion: counted.round },
-    ...{ personId: "council-1", role: "council-chair", organisationId: nationalAllianceId },
-    ...{
-      email: (await world.registry.person("council-1"))!.email,
-      expires: "2022-12-01T00:00:00.000Z",
-    },
+    purpose: "chair",
+    subjectId: opened.id,
+    occasion: counted.round,
+    personId: "council-1",
+    role: "council-chair",
+    organisationId: nationalAllianceId,
+    email: (await world.registry.person("council-1"))!.email,
+    expires: "2022-12-01T00:00:00.000Z",
   });
 };
 
 const decision = () => {
   const nominee = { kind: "collective", name: "HTX", organisationId: "htx-gia-lai" } as const;
   return world.decisions.save({
-    ...{ id: anId("d", 1), seasonId: "nam-2022", award: "FLAG_VCA", year: 2022, version: 0 },
+    id: anId("d", 1),
+    seasonId: "nam-2022",
+    award: "FLAG_VCA",
+    year: 2022,
+    version: 0,
     awardees: [
       { nominationId: anId("n", 2), nominee, organisationName: "HTX", province: "Gia Lai" },
     ],
-    ...{ state: "published", number: 5, date: "2022-10-08", resumed: true },
+    state: "published",
+    number: 5,
+    date: "2022-10-08",
+    resumed: true,
     openedAt: "2022-10-01T03:00:00.000Z",
   });
 };
 
 const rule = {
-  ...{ number: "45/QĐ-LMHTXVN", issuer: "Liên minh Hợp tác xã Việt Nam", from: "2022-10-20" },
-  ...{ note: "https://vca.example/45", passing: "percent", percent: "60", quorum: "" },
-  ...{ rounds: "same", awards: "FLAG_VCA", bodies: "cluster" },
+  number: "45/QĐ-LMHTXVN",
+  issuer: "Liên minh Hợp tác xã Việt Nam",
+  from: "2022-10-20",
+  note: "https://vca.example/45",
+  passing: "percent",
+  percent: "60",
+  quorum: "",
+  rounds: "same",
+  awards: "FLAG_VCA",
+  bodies: "cluster",
 };
 
 const regulation = async () => {
@@ -91,14 +108,18 @@ const by = (id: string, params: Readonly<Record<string, string>>, path = "/") =>
   visitBy(signedIn(id), { path, params, query: new URLSearchParams(path.split("?")[1]) });
 const sent = (id: string, fields: Readonly<Record<string, string>>, path = "/") => ({
   ...by(id, {}, path),
-  ...{ method: "POST" as const, form: new URLSearchParams(fields) },
+  method: "POST" as const,
+  form: new URLSearchParams(fields),
 });
 
 /** What is asked for by few, or by programs, or comes in answer to a form. */
 const looksAt = (seen: typeof world): Readonly<Record<string, () => Promise<Partial<Reply>>>> => {
   const merger = new URLSearchParams({
-    ...{ lead: "lm-gia-lai", name: "Liên minh HTX tỉnh Gia Lai", province: "Gia Lai" },
-    ...{ from: "2022-11-01", reason: "Nghị quyết 202" },
+    lead: "lm-gia-lai",
+    name: "Liên minh HTX tỉnh Gia Lai",
+    province: "Gia Lai",
+    from: "2022-11-01",
+    reason: "Nghị quyết 202",
   });
   for (const id of ["lm-kon-tum", "lm-gia-lai"]) merger.append("members", id);
   const program = async ({ serve }: Operation, params: Readonly<Record<string, string>> = {}) => {
@@ -126,8 +147,13 @@ const looksAt = (seen: typeof world): Readonly<Record<string, () => Promise<Part
 
 const sessionsLookedOver = (seen: typeof world) => {
   const session = (nominee: number) => ({
-    ...{ id: anId("s", 5), step: "preview", title: "Phiên họp", keptReason: "Để phiên sau" },
-    ...{ date: "2022-10-16", time: "17:00", nominations: anId("n", nominee) },
+    id: anId("s", 5),
+    step: "preview",
+    title: "Phiên họp",
+    keptReason: "Để phiên sau",
+    date: "2022-10-16",
+    time: "17:00",
+    nominations: anId("n", nominee),
   });
   const opening = "/sessions/new?season=nam-2022&body=";
   return {
@@ -148,7 +174,9 @@ it("what few people ask for is read as seldom, however much is stored", () =>
 it("a session is looked over without those that its body has behind it", async () => {
   for (const [at, body] of (["cluster", "council"] as const).entries()) {
     const of = {
-      ...{ body, clusterId: at === 0 ? "tay-nguyen" : undefined, state: "announced" as const },
+      body,
+      clusterId: at === 0 ? "tay-nguyen" : undefined,
+      state: "announced" as const,
       candidates: [aCandidate(1, { award: "MERIT_CHAIR" })],
     };
     const place = { seasonId: "nam-2022", body, clusterId: of.clusterId };

@@ -38,7 +38,8 @@ const deploy = async (given: readonly string[], environment: Record<string, stri
   const child = spawn(process.execPath, ["infra/aws/deploy.ts", ...given], {
     cwd: root,
     env: {
-      ...{ PATH: [folder, process.env["PATH"]].join(delimiter), HOME: folder },
+      PATH: [folder, process.env["PATH"]].join(delimiter),
+      HOME: folder,
       ...server.env,
       ...environment,
     },
@@ -51,13 +52,19 @@ const deploy = async (given: readonly string[], environment: Record<string, stri
 describe("a deployment", () => {
   it("says at once all that is missing, each with its command, and makes nothing", async () => {
     aws = {
-      ...{ ...aReadyAccount(), stacks: { "suy-ton": "ROLLBACK_COMPLETE" }, isProtected: true },
-      ...{ copies: 10, production: false, identity: { verified: true } },
+      ...aReadyAccount(),
+      stacks: { "suy-ton": "ROLLBACK_COMPLETE" },
+      isProtected: true,
+      copies: 10,
+      production: false,
+      identity: { verified: true },
     };
     const { status, said, made } = await deploy(["-c", "domain=suyton.example"]);
     expect([status, made]).toEqual([1, [""]]);
     for (const part of [
-      ...["mailFrom is missing", "helpLine is missing", "alarmEmail is missing"],
+      "mailFrom is missing",
+      "helpLine is missing",
+      "alarmEmail is missing",
       `npx cdk bootstrap aws://${account}/ap-southeast-1`,
       "update-termination-protection --no-enable-termination-protection --stack-name suy-ton",
       "aws sesv2 delete-email-identity --email-identity suyton.example",

@@ -23,7 +23,11 @@ export type Season = Host &
 export const aSeason = async (options: Partial<HostOptions> = {}): Promise<Season> => {
   const folder = await aFolder();
   const host = await startHost({
-    ...{ dataDir: folder.path, port: 0, clockStart: demoStart, outside: {}, keep: 100 },
+    dataDir: folder.path,
+    port: 0,
+    clockStart: demoStart,
+    outside: {},
+    keep: 100,
     ...options,
   });
   await loadBase(host);

@@ -89,7 +89,9 @@ it("corrects a name by a decision of its own, and everything tells the right one
   const form = await desk.open(`${decision}/amend/correct`);
   expect(form.text).toContain("khoản 3 Điều 18 Nghị định số 30/2020/NĐ-CP");
   await amend("correct", {
-    ...{ "nominee-0": tuoi.id, "part-0": "name", "to-0": right },
+    "nominee-0": tuoi.id,
+    "part-0": "name",
+    "to-0": right,
     reason: "Đánh máy nhầm tên của cá nhân.",
   });
 
@@ -115,7 +117,8 @@ it("corrects a name by a decision of its own, and everything tells the right one
 
 it("takes one award back, and leaves the other", async () => {
   await amend("revoke", {
-    ...{ scope: "named", who: [tuoi.id] },
+    scope: "named",
+    who: [tuoi.id],
     reason: "Kê khai gian dối thành tích, theo Kết luận số 15/KL-TTr.",
   });
   expect(await json(1)).toMatchObject({ standing: "partly-revoked" });

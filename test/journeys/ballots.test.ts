@@ -39,8 +39,14 @@ beforeAll(async () => {
     }
   }
   session = await openSession(season.url, {
-    ...{ opener: cast.desk, season: "bang-khen-2022", body: "council", title, note: "" },
-    ...{ candidates: nominees.map(({ name }) => name), date: "2022-10-05", time: "17:00" },
+    opener: cast.desk,
+    season: "bang-khen-2022",
+    body: "council",
+    title,
+    note: "",
+    candidates: nominees.map(({ name }) => name),
+    date: "2022-10-05",
+    time: "17:00",
   });
   await season.settled();
   for (const voter of voters) links.set(voter, (await linksTo(season.url, voter, title))[0] ?? "");
@@ -113,7 +119,9 @@ describe("a ballot", () => {
     const sent = await Promise.all(
       rest.map((voter, at) =>
         castAs(voter, {
-          ...{ step: "cast", personId: "p-hoi-dong-01", voter: "p-hoi-dong-01" },
+          step: "cast",
+          personId: "p-hoi-dong-01",
+          voter: "p-hoi-dong-01",
           ...choices("agree", (["agree", "disagree", "abstain"] as const)[at % 3]!),
         }),
       ),
@@ -127,7 +135,8 @@ describe("a ballot", () => {
 
 const ofReceipt = (receipt: string) =>
   raw(`${season.url}/receipts`, {
-    ...{ method: "POST", body: new URLSearchParams({ session, receipt }) },
+    method: "POST",
+    body: new URLSearchParams({ session, receipt }),
   });
 
 describe("before the session closes", () => {
@@ -155,7 +164,13 @@ describe("before the session closes", () => {
     const sealed = await ballots();
     const names = new Set(sealed.flatMap((item) => Object.keys(item)));
     expect([...names].sort()).toEqual([
-      ...["PK", "SK", "envelope", "id", "round", "sessionId", "stamp"],
+      "PK",
+      "SK",
+      "envelope",
+      "id",
+      "round",
+      "sessionId",
+      "stamp",
     ]);
     const fields = new Set((await markers()).flatMap((item) => Object.keys(item)));
     expect([...fields].sort()).toEqual(["PK", "SK", "personId", "round", "sessionId"]);

@@ -54,7 +54,8 @@ export const reviewLink = async (home: string, address: string, saying: string):
 /** A session cookie of somebody, for requests by hand. */
 export const cookieOf = async (home: string, email: string): Promise<string> => {
   const response = await fetch(`${home}/_local/sign-in`, {
-    ...{ method: "POST", body: JSON.stringify({ email }) },
+    method: "POST",
+    body: JSON.stringify({ email }),
     headers: { "content-type": "application/json" },
   });
   await response.body?.cancel();

@@ -6,7 +6,9 @@ it("loses nothing and does nothing twice while services fail and the host is kil
   await using folder = await aFolder();
   const troubles: Trouble[] = [];
   const { faults } = await runFaults({
-    ...{ folder: folder.path, times: 8, seed: 20_221_031 },
+    folder: folder.path,
+    times: 8,
+    seed: 20_221_031,
     tell: (trouble) => {
       troubles.push(trouble);
     },

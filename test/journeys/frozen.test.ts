@@ -76,8 +76,14 @@ it("keeps a frozen nomination off the list with the reason, and tells its office
 
 it("leaves whoever is frozen during an open session waiting, and the recount agrees", async () => {
   const session = await openSession(season.url, {
-    ...{ opener: cast.desk, season: "bang-khen-2022", body: "council", title, note: "" },
-    ...{ candidates: [one.name, two.name], date: "2022-10-05", time: "17:00" },
+    opener: cast.desk,
+    season: "bang-khen-2022",
+    body: "council",
+    title,
+    note: "",
+    candidates: [one.name, two.name],
+    date: "2022-10-05",
+    time: "17:00",
   });
   await season.settled();
   const [first = "", ...others] = cast.council;

@@ -67,7 +67,8 @@ describe("a posted answer that no form of the page could send", () => {
     [
       "the right fields as plain text",
       (nonce) => ({
-        ...{ method: "POST", headers: { "content-type": "text/plain" } },
+        method: "POST",
+        headers: { "content-type": "text/plain" },
         body: `nonce=${nonce}&answer=approve`,
       }),
     ],
@@ -83,7 +84,8 @@ describe("a posted answer that no form of the page could send", () => {
     [
       "a megabyte",
       (nonce) => ({
-        ...{ method: "POST", headers: formed },
+        method: "POST",
+        headers: formed,
         body: `nonce=${nonce}&answer=approve&reason=${"x".repeat(1_048_576)}`,
       }),
     ],
@@ -102,7 +104,8 @@ describe("a posted answer that no form of the page could send", () => {
     [
       "two values",
       (nonce) => ({
-        ...{ method: "POST", headers: formed },
+        method: "POST",
+        headers: formed,
         body: `nonce=${nonce}&answer=approve&answer=reject`,
       }),
     ],

@@ -32,7 +32,9 @@ describe("a national season", () => {
       { award: "MERIT_BCH", collectives: 1, individuals: 1 },
     ] as const;
     const { awards, counted, exact, faults, scenes } = await runSeason({
-      ...{ figures, out, dataDir: join(folder, "data") },
+      figures,
+      out,
+      dataDir: join(folder, "data"),
       ready: () => undefined,
       tell: () => undefined,
       left: new AbortController().signal,

@@ -20,8 +20,10 @@ it("a year is opened by an administrator alone, and its flags come to a decision
   const registry = await administrator.open("/registry");
   const again = registry.links.find(({ href }) => href.includes("like=co-thi-dua-2022"));
   const opened = await administrator.send(await administrator.open(again?.href ?? ""), itsForm, {
-    ...{ name: "Xét tặng Cờ thi đua năm 2024", year: "2024" },
-    ...{ opens: "2024-09-01", closes: "2024-12-15" },
+    name: "Xét tặng Cờ thi đua năm 2024",
+    year: "2024",
+    opens: "2024-09-01",
+    closes: "2024-12-15",
   });
   expect(opened.text).toContain("Xét tặng Cờ thi đua năm 2024");
   expect(opened.text).toContain("Tiếp theo: lập lại cụm thi đua cho năm 2024");

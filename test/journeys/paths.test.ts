@@ -67,9 +67,20 @@ describe("a nomination of the ad-hoc kind", () => {
     await signByMail(season.url, cast.chairman, "Bằng khen");
     await season.settled();
     expect(await kindsOf(one)).toEqual([
-      ...["drafted", "submitted", "stage-opened", "returned", "resubmitted"],
-      ...["stage-opened", "stage-approved", "stage-opened", "stage-approved"],
-      ...["stage-opened", "decision-drafted", "signed", "decided", "closed"],
+      "drafted",
+      "submitted",
+      "stage-opened",
+      "returned",
+      "resubmitted",
+      "stage-opened",
+      "stage-approved",
+      "stage-opened",
+      "stage-approved",
+      "stage-opened",
+      "decision-drafted",
+      "signed",
+      "decided",
+      "closed",
     ]);
     expect(await recordOf(one)).toMatchObject({ ending: "decided", appraisedScore: 91 });
   });
@@ -119,9 +130,15 @@ describe("a vote on flags with one place less than nominees", () => {
     await season.invoke("LoadRegistry", {
       seasons: [
         {
-          ...{ id: four, name: "Cờ thi đua, bốn chỗ", kind: "annual", year: 2022 },
-          ...{ campaignId: "kinh-te-tap-the-2021-2025", opens: "2022-09-01", closes: "2022-12-15" },
-          ...{ awards: ["FLAG_VCA"], flagsPerCluster: 4 },
+          id: four,
+          name: "Cờ thi đua, bốn chỗ",
+          kind: "annual",
+          year: 2022,
+          campaignId: "kinh-te-tap-the-2021-2025",
+          opens: "2022-09-01",
+          closes: "2022-12-15",
+          awards: ["FLAG_VCA"],
+          flagsPerCluster: 4,
         },
       ],
     });
@@ -132,8 +149,14 @@ describe("a vote on flags with one place less than nominees", () => {
       if (nominee.startsWith("htx-")) await answer(reviewerOf(where), one, { answer: "approve" });
     }
     const session = await openSession(season.url, {
-      ...{ opener: cast.voters["Gia Lai"], season: four, body: "cluster", title, note: "" },
-      ...{ candidates: all.map(({ name }) => name), date: "2022-10-07", time: "17:00" },
+      opener: cast.voters["Gia Lai"],
+      season: four,
+      body: "cluster",
+      title,
+      note: "",
+      candidates: all.map(({ name }) => name),
+      date: "2022-10-07",
+      time: "17:00",
     });
     await season.settled();
     for (const voter of Object.values(cast.voters)) {
@@ -214,8 +237,11 @@ describe("a nomination that nobody answers", () => {
     expect(await recordOf(one)).toMatchObject({ state: "closed", ending: "lapsed" });
     const kinds = await kindsOf(one);
     expect(kinds.slice(4)).toEqual([
-      ...["stage-escalated", "stage-escalated", "stage-escalated"],
-      ...["lapsed", "closed"],
+      "stage-escalated",
+      "stage-escalated",
+      "stage-escalated",
+      "lapsed",
+      "closed",
     ]);
     const run = season.executions().find(({ name }) => name === one.id);
     expect(run?.status).toBe("SUCCEEDED");

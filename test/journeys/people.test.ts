@@ -65,7 +65,8 @@ describe("another cooperative's nomination", () => {
     const own = await raw(`${season.url}/nominations/new`, { headers: { cookie } });
     for (const path of ["/details", "/files", "/submit", "/withdraw"]) {
       const posted = await raw(`${season.url}/nominations/${theirs.id}${path}`, {
-        ...{ method: "POST", headers: { cookie } },
+        method: "POST",
+        headers: { cookie },
         body: new URLSearchParams({ nonce: nonceOf(own), achievements: "Của người khác." }),
       });
       expect(posted.status, path).toBe(404);
@@ -138,12 +139,14 @@ describe("markup in a text field", () => {
 describe("a person who is signed in", () => {
   it("is so by a cookie that scripts and other sites do not get", async () => {
     const begun = await raw(`${season.url}/sign-in`, {
-      ...{ method: "POST", body: new URLSearchParams({ email: draft.officer }) },
+      method: "POST",
+      body: new URLSearchParams({ email: draft.officer }),
     });
     const [browser = ""] = begun.headers.getSetCookie();
     const code = await codeFor(draft.officer);
     const entered = await raw(`${season.url}/sign-in/code`, {
-      ...{ method: "POST", body: new URLSearchParams({ code }) },
+      method: "POST",
+      body: new URLSearchParams({ code }),
       headers: { cookie: browser.split(";")[0] ?? "" },
     });
     expect([entered.status, entered.headers.get("location")]).toEqual([303, "/"]);
@@ -192,7 +195,8 @@ describe("a person who is signed in", () => {
     "is nobody with a made-up code (%s)",
     async (code) => {
       const answered = await raw(`${season.url}/sign-in/code`, {
-        ...{ method: "POST", body: new URLSearchParams({ code }) },
+        method: "POST",
+        body: new URLSearchParams({ code }),
       });
       expect(answered.status).toBe(422);
       expect(answered.headers.getSetCookie()).toEqual([]);
@@ -215,7 +219,8 @@ describe("a person who is signed in", () => {
     const page = await raw(`${season.url}/nominations`, { headers: { cookie } });
     expect(page.status).toBe(200);
     const out = await raw(`${season.url}/sign-out`, {
-      ...{ method: "POST", headers: { cookie } },
+      method: "POST",
+      headers: { cookie },
       body: new URLSearchParams({ nonce: nonceOf(page) }),
     });
     expect(out.status).toBe(303);

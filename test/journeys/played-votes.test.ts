@@ -162,9 +162,14 @@ it("mails each thing once", async () => {
   expect(sentFor(cluster)).toEqual(rounds);
   expect(sentFor(tie)).toEqual({ ...rounds, "chair-asked": 1 });
   expect(sentFor(council)).toEqual({
-    ...{ "ballot-asked": 15, "ballot-receipt": 12, "deputy-asked": 1, "deputy-named": 1 },
-    ...{ "opinion-entered": 4, "opinion-to-compare": 2 },
-    ...{ "result-told": 16, "session-announced": 1 },
+    "ballot-asked": 15,
+    "ballot-receipt": 12,
+    "deputy-asked": 1,
+    "deputy-named": 1,
+    "opinion-entered": 4,
+    "opinion-to-compare": 2,
+    "result-told": 16,
+    "session-announced": 1,
   });
   expect(sentFor(early)).toMatchObject({ "ballot-asked": 15, "ballot-receipt": 14 });
   // Results wait for the mail of the day.

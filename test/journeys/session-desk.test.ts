@@ -53,8 +53,14 @@ it("is looked over, opened, reminded of, prolonged and cancelled, and its list w
   expect(await subjectsTo(first)).toEqual([]);
 
   const session = await openSession(season.url, {
-    ...{ opener: cast.desk, season: "bang-khen-2022", body: "council", title, note: "" },
-    ...{ candidates: [nominee.name], date: "2022-10-05", time: "17:00" },
+    opener: cast.desk,
+    season: "bang-khen-2022",
+    body: "council",
+    title,
+    note: "",
+    candidates: [nominee.name],
+    date: "2022-10-05",
+    time: "17:00",
   });
   await season.settled();
   const early = await ballotOf(first);
@@ -73,7 +79,8 @@ it("is looked over, opened, reminded of, prolonged and cancelled, and its list w
   // Past the first closing the session still takes ballots.
   await season.pass(Date.parse("2022-10-06T01:00:00Z") - season.clock.now());
   const late = await post(await ballotOf(third), {
-    ...{ step: "cast", [`choice-${nominee.id}`]: "agree" },
+    step: "cast",
+    [`choice-${nominee.id}`]: "agree",
   });
   expect(late.status).toBe(303);
   expect((await (await desk()).open(asked)).text).toContain("Đang ở trong danh sách");

@@ -63,8 +63,11 @@ it("tells what is overdue, what was begun and left, and what waits for an opinio
   await officer.send(await officer.open(path), at(path), { "answer-1": "2 tỷ đồng." });
   const office = "thue@chu-se.example";
   await ask(asked, {
-    ...{ whom: "office", office: "Chi cục Thuế Chư Sê", email: office },
-    ...{ question: "Đơn vị còn nợ thuế không?", until: "2022-10-20" },
+    whom: "office",
+    office: "Chi cục Thuế Chư Sê",
+    email: office,
+    question: "Đơn vị còn nợ thuế không?",
+    until: "2022-10-20",
   });
 
   await season.pass(hour);
@@ -106,7 +109,8 @@ it("tells where nobody may answer, and who can be found for it", async () => {
     const board = await desk.open("/desk");
     expect(board.links.map(({ href }) => href)).toContain(url + path);
     await desk.send(await desk.open(path), at(path), {
-      ...{ to: "desk@lien-minh-htx-viet-nam", reason: "Không có ai khác." },
+      to: "desk@lien-minh-htx-viet-nam",
+      reason: "Không có ai khác.",
     });
     await other.pass(hour);
     expect(await saysOf(one, other)).toBe("");
@@ -116,11 +120,15 @@ it("tells where nobody may answer, and who can be found for it", async () => {
     roles: [
       // Nobody reviews for Đắk Nông any more, and in Lâm Đồng somebody who speaks for the unit.
       {
-        ...{ ...seat, organisationId: "lien-minh-htx-dak-nong", until: "2022-09-30" },
+        ...seat,
+        organisationId: "lien-minh-htx-dak-nong",
+        until: "2022-09-30",
         personId: personOf(cast.reviewerIn["Đắk Nông"]),
       },
       {
-        ...{ ...seat, role: "officer", organisationId: "htx-dan-len-quy-anh" },
+        ...seat,
+        role: "officer",
+        organisationId: "htx-dan-len-quy-anh",
         personId: personOf(cast.reviewerIn["Lâm Đồng"]),
       },
     ],
@@ -170,8 +178,13 @@ const cameBack = async (count: number) => {
 };
 
 const council: Omit<SessionPlan, "candidates"> = {
-  ...{ season: "bang-khen-2022", body: "council", opener: cast.desk, note: "" },
-  ...{ title: "Hội đồng xét Bằng khen", date: "2022-11-25", time: "17:00" },
+  season: "bang-khen-2022",
+  body: "council",
+  opener: cast.desk,
+  note: "",
+  title: "Hội đồng xét Bằng khen",
+  date: "2022-11-25",
+  time: "17:00",
 };
 
 it("tells whom no mail has reached, and when a vote will lack its quorum for that, until they are reached", async () => {
@@ -210,7 +223,8 @@ it("tells whom no mail has reached, and when a vote will lack its quorum for tha
   const path = "/registry/people/p-hoi-dong-01";
   const administrator = await signedIn(season.url, "quantri@lmhtxvn.example");
   const proposed = await administrator.send(await administrator.open(path), at(path), {
-    ...{ email: "pham-van-nhat@lmhtxvn.example", reason: "Địa chỉ cũ không nhận thư." },
+    email: "pham-van-nhat@lmhtxvn.example",
+    reason: "Địa chỉ cũ không nhận thư.",
   });
   expect(proposed.status).toBe(200);
   const mails = await mailsTo(season.url, "");

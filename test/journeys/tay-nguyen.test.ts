@@ -38,7 +38,8 @@ beforeAll(async () => {
   });
   played = await playYear(stage(season.url));
   papers = await gatherPapers(season.url, {
-    ...{ desk: cast.desk, season: "co-thi-dua-2022" },
+    desk: cast.desk,
+    season: "co-thi-dua-2022",
     ...played,
   });
   await season.settled();
@@ -84,8 +85,17 @@ it("sends each person one mail a day at most besides what cannot wait, on workin
   const urgent = records.filter(({ kind }) => kind !== "daily").map(({ kind }) => kind);
   expect([...new Set(urgent)].toSorted()).toEqual(
     [
-      ...["ballot-asked", "sign-asked", "pledge-asked", "scores-asked", "report-asked", "returned"],
-      ...["ballot-receipt", "submitted", "report-confirmed", "objection-code", "decided"],
+      "ballot-asked",
+      "sign-asked",
+      "pledge-asked",
+      "scores-asked",
+      "report-asked",
+      "returned",
+      "ballot-receipt",
+      "submitted",
+      "report-confirmed",
+      "objection-code",
+      "decided",
       "objection-answered",
     ].toSorted(),
   );
@@ -133,9 +143,17 @@ it("tells each nomination's way in order, a return included", async () => {
   const reviewed = ["stage-opened", "stage-approved"];
   const ending = ["stage-opened", "decision-drafted", "signed", "decided", "closed"];
   expect(await kinds("htx-dan-len-quy-anh")).toEqual([
-    ...["drafted", "scored", "submitted", "stage-opened", "scores-checked"],
-    ...["returned", "resubmitted"],
-    ...[...reviewed, ...voted, ...reviewed, ...voted],
+    "drafted",
+    "scored",
+    "submitted",
+    "stage-opened",
+    "scores-checked",
+    "returned",
+    "resubmitted",
+    ...reviewed,
+    ...voted,
+    ...reviewed,
+    ...voted,
     ...ending,
   ]);
 });

@@ -35,7 +35,9 @@ afterAll(async () => {
 
 const values = { ":p": { S: "one" } };
 const ofHolder = {
-  ...{ TableName, IndexName: "byHolder", KeyConditionExpression: "holderPK = :p" },
+  TableName,
+  IndexName: "byHolder",
+  KeyConditionExpression: "holderPK = :p",
   ExpressionAttributeValues: { ":p": { S: "Kon Tum" } },
 };
 
@@ -51,7 +53,9 @@ describe("a read from the embedded database", () => {
       let ExclusiveStartKey: unknown;
       do {
         const { body } = await ask("Query", {
-          ...{ ...list, ScanIndexForward, Limit: 3 },
+          ...list,
+          ScanIndexForward,
+          Limit: 3,
           ...(ExclusiveStartKey !== undefined && { ExclusiveStartKey }),
         });
         seen.push(...(body["Items"] as object[]));
@@ -67,7 +71,8 @@ describe("a read from the embedded database", () => {
     for (const sk of ["1", "2", "3", "4", "5"])
       await ask("PutItem", { TableName, Item: { ...place("large", sk), text } });
     const { body } = await ask("Query", {
-      ...{ TableName, KeyConditionExpression: "PK = :p" },
+      TableName,
+      KeyConditionExpression: "PK = :p",
       ExpressionAttributeValues: { ":p": { S: "large" } },
     });
     // Three items are just under a megabyte and four are over it.

@@ -57,7 +57,11 @@ afterAll(async () => {
 const aMail = (id: string, more: Partial<Mail["to"]> & { subject?: string } = {}): Mail => {
   const { subject = "Cần ý kiến", ...to } = more;
   return {
-    ...{ id, kind: "review-asked", subject, text: "Mở hồ sơ.", html: "<p>Mở hồ sơ.</p>" },
+    id,
+    kind: "review-asked",
+    subject,
+    text: "Mở hồ sơ.",
+    html: "<p>Mở hồ sơ.</p>",
     to: { personId: "y-lan", name: "Y Lan", email: "lan@kon-tum.example", ...to },
     about: [],
   };
@@ -134,7 +138,8 @@ describe("the mailer", () => {
     expect((await records.inVain("2022-10-12T01:00:00.000Z")).has("an")).toBe(false);
     expect(await arrived(to.email)).toEqual([]);
     const daily = (day: number) => ({
-      ...{ ...aMail(`daily-an-202210${day}`, to), kind: "daily" as const },
+      ...aMail(`daily-an-202210${day}`, to),
+      kind: "daily" as const,
     });
     await whileAway(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendFor(held, daily(10)));
     expect(await records.held("an")).toHaveLength(2);
@@ -191,8 +196,11 @@ describe("the mailer", () => {
       {
         put: {
           ...keys.mail("unreadable-mail"),
-          ...{ duePK: "MAILS", dueSK: "2022-10-09T01:00:00.000Z#unreadable-mail" },
-          ...{ id: "unreadable-mail", kind: "of-another-version", state: "pending" },
+          duePK: "MAILS",
+          dueSK: "2022-10-09T01:00:00.000Z#unreadable-mail",
+          id: "unreadable-mail",
+          kind: "of-another-version",
+          state: "pending",
         },
       },
     ]);
@@ -306,8 +314,13 @@ describe("a mailed link", () => {
     ...aMail(id, { email: `${id}@kon-tum.example` }),
     text: `Mở hồ sơ:\nhttps://x.example/review/${linkPlace}`,
     link: {
-      ...{ purpose: "question", subjectId, occasion, personId: "y-lan" },
-      ...{ role: "reviewer", organisationId: "lm-kon-tum", email: "lan@kon-tum.example" },
+      purpose: "question",
+      subjectId,
+      occasion,
+      personId: "y-lan",
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      email: "lan@kon-tum.example",
       expires: "2022-12-31T00:00:00.000Z",
     },
   });

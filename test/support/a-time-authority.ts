@@ -32,7 +32,10 @@ const timeStamping = "1.3.6.1.5.5.7.3.8";
 export const timeCertificates = () => {
   const root = aCertificate({ name: "Gốc thời gian", authority: true });
   const own = aCertificate({
-    ...{ name: "Dịch vụ cấp dấu thời gian (thử)", by: root, use: 0xc0, purpose: timeStamping },
+    name: "Dịch vụ cấp dấu thời gian (thử)",
+    by: root,
+    use: 0xc0,
+    purpose: timeStamping,
   });
   return { root, own };
 };
@@ -97,8 +100,10 @@ export const opensslResponder = ({
     return path;
   };
   const paths = {
-    ...{ own: file("own.pem", asPem(own.der)), root: file("root.pem", asPem(root.der)) },
-    ...{ key: file("key.pem", keyPem(own.privateKey)), serial: file("serial", "01\n") },
+    own: file("own.pem", asPem(own.der)),
+    root: file("root.pem", asPem(root.der)),
+    key: file("key.pem", keyPem(own.privateKey)),
+    serial: file("serial", "01\n"),
   };
   const config = file(
     "ts.cnf",
@@ -112,7 +117,14 @@ ess_cert_id_alg = sha256\n`,
       const [asked, answer] = [join(folder, "query"), join(folder, "answer")];
       writeFileSync(asked, query);
       const { status, stderr } = spawnSync("openssl", [
-        ...["ts", "-reply", "-config", config, "-queryfile", asked, "-out", answer],
+        "ts",
+        "-reply",
+        "-config",
+        config,
+        "-queryfile",
+        asked,
+        "-out",
+        answer,
       ]);
       if (status !== 0) throw new Error(stderr.toString());
       return new Uint8Array(readFileSync(answer));

@@ -17,7 +17,10 @@ export const anAuthenticator = (site = "https://suyton.example") => {
   };
   const written = (response: Readonly<Record<string, Buffer>>) =>
     JSON.stringify({
-      ...{ id: base64(id), rawId: base64(id), type: "public-key", clientExtensionResults: {} },
+      id: base64(id),
+      rawId: base64(id),
+      type: "public-key",
+      clientExtensionResults: {},
       response: Object.fromEntries(
         Object.entries(response).map(([name, bytes]) => [name, base64(bytes)]),
       ),

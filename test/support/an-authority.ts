@@ -13,7 +13,9 @@ export const anAuthority = (
   count += 1; // Programs find issuers by name, so two roots must not have the same.
   const root = aCertificate({ name: `Chứng thực số quốc gia (thử ${count})`, authority: true });
   const middle = aCertificate({
-    ...{ name: `Chứng thực chuyên dùng (thử ${count})`, authority: true, by: root },
+    name: `Chứng thực chuyên dùng (thử ${count})`,
+    authority: true,
+    by: root,
   });
   return { root, middle, own: aCertificate({ name, by: middle, key: anRsaKey() }) };
 };

@@ -33,16 +33,25 @@ export const deskWorld = async (registry?: RegistryFile, through?: Through) => {
       const id = anId("n", number);
       const now = world.clock.now();
       const file = anAcceptedFile(id, "submission-letter", {
-        ...{ id: anId("f", number), name: "to-trinh.pdf", size: 2048, pages: 2 },
+        id: anId("f", number),
+        name: "to-trinh.pdf",
+        size: 2048,
+        pages: 2,
       });
       const content = {
-        ...{ nominationId: id, number: 1, nomineeName: "HTX Pô Kô" },
-        ...{ achievements: "Doanh thu tăng 20 %.", earlierAwards: "" },
+        nominationId: id,
+        number: 1,
+        nomineeName: "HTX Pô Kô",
+        achievements: "Doanh thu tăng 20 %.",
+        earlierAwards: "",
       };
       const hash = dossierHash({ ...content, files: [file] }, world.digester);
       await world.nominations.save({
         after: aWaiting(now, ["province-review", "appraisal", "decision"], {
-          ...{ id, seasonId: "dot-xuat", award: "MERIT_CHAIR", visit: 0 },
+          id,
+          seasonId: "dot-xuat",
+          award: "MERIT_CHAIR",
+          visit: 0,
           dossierHash: hash,
           ...more,
         }),

@@ -14,8 +14,12 @@ type Options = {
 
 /** The embedded Step Functions on a free port, and the SDK's clients for it. */
 export const embeddedStates = async (options: Options = {}) => {
-  const { file = ":memory:", clock = frozenClock(), access } = options;
-  const { invoke = () => Promise.resolve({ payload: {} }) } = options;
+  const {
+    file = ":memory:",
+    clock = frozenClock(),
+    access,
+    invoke = () => Promise.resolve({ payload: {} }),
+  } = options;
   const states = await startStates({ file, clock, access, invoke });
   const clients: SFNClient[] = [];
 

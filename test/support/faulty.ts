@@ -8,13 +8,28 @@ export type Fault = { readonly call: number; readonly side: "before" | "after" }
 
 /** Calls that change nothing: an answer that is lost is then the same as a refusal. */
 const questions = new Set([
-  ...["all", "deputy", "events", "find", "findMany", "has", "holdersOf", "inStage", "opinions"],
-  ...["organisation", "organisations", "person", "sealed", "season", "seatsAt", "seatsOf"],
-  ...["stage", "tookPart"],
+  "all",
+  "deputy",
+  "events",
+  "find",
+  "findMany",
+  "has",
+  "holdersOf",
+  "inStage",
+  "opinions",
+  "organisation",
+  "organisations",
+  "person",
+  "sealed",
+  "season",
+  "seatsAt",
+  "seatsOf",
+  "stage",
+  "tookPart",
 ]);
 
 /** Clock, chance and digests are no calls of anything: nothing can come between. */
-const pure = new Set([...["clock", "digester", "publicUrl", "mode", "random", "ballotSealer"]]);
+const pure = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotSealer"]);
 
 /** The same ports, each call of which goes through `pass`. */
 export const through = <Of extends Ports>(

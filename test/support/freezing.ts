@@ -4,8 +4,10 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { PersonRole } from "../../schemas/registry.ts";
 
 const seat: PersonRole = {
-  ...{ role: "desk" as const, organisationId: nationalAllianceId },
-  ...{ personId: "desk", from: "2020-01-01" },
+  role: "desk" as const,
+  organisationId: nationalAllianceId,
+  personId: "desk",
+  from: "2020-01-01",
 };
 
 /** What only the desk may read of a mark made here. */
@@ -18,7 +20,10 @@ export const freezeNow = (
   note = secretNote,
 ) =>
   markFreeze(world)({
-    ...{ nominationId, seat, shown: 999, tell: () => Promise.resolve([]) },
+    nominationId,
+    seat,
+    shown: 999,
+    tell: () => Promise.resolve([]),
     wanted: {
       act: "freeze",
       mark: { kind: "complaint", paper: "Đơn đề ngày 01/10/2022", note },
@@ -31,6 +36,9 @@ export const liftNow = (
   nominationId: string,
 ) =>
   markFreeze(world)({
-    ...{ nominationId, seat, shown: 999, tell: () => Promise.resolve([]) },
+    nominationId,
+    seat,
+    shown: 999,
+    tell: () => Promise.resolve([]),
     wanted: { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." },
   });

@@ -4,10 +4,17 @@ import { RegistryFile } from "../../schemas/registry-file.ts";
 
 const from = "2020-01-01";
 const seat = (role: string, organisationId: string, personId: string) => ({
-  ...{ role, organisationId, personId, from },
+  role,
+  organisationId,
+  personId,
+  from,
 });
 const cooperative = (id: string, name: string, province: string) => ({
-  ...{ id, kind: "cooperative", name, province, from },
+  id,
+  kind: "cooperative",
+  name,
+  province,
+  from,
 });
 
 /** The provinces of the one cluster, by the part of an id that stands for them. */
@@ -29,12 +36,18 @@ const council = [1, 2, 3, 4, 5].map((at) => `council-${at}`);
 export const invented = RegistryFile.parse({
   organisations: [
     {
-      ...{ id: nationalAllianceId, kind: "national-alliance", name: "LMHTXVN" },
-      ...{ province: "Hà Nội", from },
+      id: nationalAllianceId,
+      kind: "national-alliance",
+      name: "LMHTXVN",
+      province: "Hà Nội",
+      from,
     },
     ...everyProvince.map(([id, province]) => ({
-      ...{ id: `lm-${id}`, kind: "provincial-alliance", name: `Liên minh HTX tỉnh ${province}` },
-      ...{ province, from },
+      id: `lm-${id}`,
+      kind: "provincial-alliance",
+      name: `Liên minh HTX tỉnh ${province}`,
+      province,
+      from,
     })),
     ...everyProvince.map(([id, province]) => cooperative(`htx-${id}`, `HTX ${id}`, province)),
     cooperative("htx-po-ko", "HTX Pô Kô", "Kon Tum"),
@@ -46,7 +59,9 @@ export const invented = RegistryFile.parse({
   ],
   people: [
     ...everyProvince.map(([id]) => ({
-      ...{ id: `an-${id}`, name: `An ${id}`, email: `an@${id}.example` },
+      id: `an-${id}`,
+      name: `An ${id}`,
+      email: `an@${id}.example`,
     })),
     ...council.map((id, at) => ({ id, name: `Ủy viên ${at + 1}`, email: `${id}@vca.example` })),
     { id: "lan", name: "Y Lan", email: "lan@kontum.example" },
@@ -72,20 +87,34 @@ export const invented = RegistryFile.parse({
   ],
   clusters: [
     {
-      ...{ id: "tay-nguyen", name: "Cụm thi đua Tây Nguyên", year: 2022 },
-      ...{ members: everyProvince.map(([id]) => `lm-${id}`), leader: "lm-lam-dong" },
+      id: "tay-nguyen",
+      name: "Cụm thi đua Tây Nguyên",
+      year: 2022,
+      members: everyProvince.map(([id]) => `lm-${id}`),
+      leader: "lm-lam-dong",
     },
   ],
   campaigns: [{ id: "phong-trao", name: "Phong trào", from: "2021-01-01", until: "2025-12-31" }],
   seasons: [
     {
-      ...{ id: "nam-2022", name: "Năm 2022", kind: "annual", year: 2022, flagsPerCluster: 2 },
-      ...{ campaignId: "phong-trao", opens: "2022-01-01", closes: "2022-12-31" },
+      id: "nam-2022",
+      name: "Năm 2022",
+      kind: "annual",
+      year: 2022,
+      flagsPerCluster: 2,
+      campaignId: "phong-trao",
+      opens: "2022-01-01",
+      closes: "2022-12-31",
       awards: ["FLAG_VCA", "MERIT_CHAIR", "MEDAL_COOP"],
     },
     {
-      ...{ id: "dot-xuat", name: "Đột xuất 2022", kind: "ad-hoc", year: 2022 },
-      ...{ campaignId: "phong-trao", opens: "2022-01-01", closes: "2022-12-31" },
+      id: "dot-xuat",
+      name: "Đột xuất 2022",
+      kind: "ad-hoc",
+      year: 2022,
+      campaignId: "phong-trao",
+      opens: "2022-01-01",
+      closes: "2022-12-31",
       awards: ["FLAG_VCA", "MERIT_CHAIR"],
     },
   ],

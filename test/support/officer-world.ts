@@ -45,7 +45,11 @@ export const officerWorld = () => {
   };
   const files = filesOnPaper();
   const world = aWorld({
-    ...{ clock, nominations, registry, links, digester: digest },
+    clock,
+    nominations,
+    registry,
+    links,
+    digester: digest,
     ...parts,
     // Nothing here has come as far as a decision.
     decisions: {
@@ -59,7 +63,8 @@ export const officerWorld = () => {
     files,
   });
   return Object.assign(world, seen, {
-    ...{ uploads: files.uploads, voided },
+    uploads: files.uploads,
+    voided,
     setNow: (instant: string) => {
       now = instant;
     },

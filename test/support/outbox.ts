@@ -47,8 +47,13 @@ export const outbox = (
     has: (id) => Promise.resolve(mails.some((mail) => mail.id === id)),
   };
   const recordOf = (mail: Mail) => ({
-    ...{ id: mail.id, kind: mail.kind, personId: mail.to.personId, name: mail.to.name },
-    ...{ subject: mail.subject, about: mail.about, at: sentAt.get(mail.id) ?? clock.now() },
+    id: mail.id,
+    kind: mail.kind,
+    personId: mail.to.personId,
+    name: mail.to.name,
+    subject: mail.subject,
+    about: mail.about,
+    at: sentAt.get(mail.id) ?? clock.now(),
     state: bounced.has(mail.id) ? ("bounced" as const) : ("sent" as const),
   });
   const mailRecords: MailRecords = {

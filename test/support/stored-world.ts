@@ -94,8 +94,14 @@ export const storedWorld = async (registry: RegistryFile = invented, through?: T
     tokenOf: async (link: NewLink): Promise<string> => {
       const to = { personId: link.personId, name: "", email: link.email };
       const mail: Mail = {
-        ...{ id: "mail-of-a-test", kind: "reminder", subject: "-", about: [] },
-        ...{ to, text: linkPlace, html: "", link },
+        id: "mail-of-a-test",
+        kind: "reminder",
+        subject: "-",
+        about: [],
+        to,
+        text: linkPlace,
+        html: "",
+        link,
       };
       return (await leave(mail)).text;
     },
@@ -123,8 +129,12 @@ export const realStores = (clock: Clock) => {
     check: kmsEllipticCheck(product.keys.access),
   };
   return {
-    ...{ clock, random: systemRandom, digester: digest },
-    ...{ callHook, changes: dynamoChanges(table), hooks: dynamoHooks(table) },
+    clock,
+    random: systemRandom,
+    digester: digest,
+    callHook,
+    changes: dynamoChanges(table),
+    hooks: dynamoHooks(table),
     movedHeads: dynamoMovedHeads(table),
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table),
@@ -149,10 +159,15 @@ export const realStores = (clock: Clock) => {
     ballotKeys: kmsBallotKeys(product.keys.ballots, kmsEllipticCheck(product.keys.stamps)),
     stampBallot: kmsBallotStamper(product.keys.stamps),
     ballotSealer: {
-      ...{ seal: sealBallot, wrap: wrapBallot, receipt: receiptOf, id: ballotId, code: entryCode },
+      seal: sealBallot,
+      wrap: wrapBallot,
+      receipt: receiptOf,
+      id: ballotId,
+      code: entryCode,
     },
     readingSealer,
-    ...{ mode: "mock" as const, publicUrl: "https://suyton.example" },
+    mode: "mock" as const,
+    publicUrl: "https://suyton.example",
   };
 };
 
@@ -176,8 +191,14 @@ const signer = once(() => signerOver(generateKeyPairSync("rsa", { modulusLength:
 /** Loaded when a test draws or signs one: few do, and it takes long. */
 const papers: Pick<
   World,
-  | ("drawCertificates" | "drawDecision" | "drawLetter" | "drawMinutes")
-  | ("sign" | "signingKey" | "readPaper" | "readSignature")
+  | "drawCertificates"
+  | "drawDecision"
+  | "drawLetter"
+  | "drawMinutes"
+  | "sign"
+  | "signingKey"
+  | "readPaper"
+  | "readSignature"
 > = {
   sign: async ({ bytes, at, reason }) => {
     const { signPdf } = await import("../../functions/adapters/signature/kms-decision-signer.ts");

@@ -20,8 +20,10 @@ describe("the decision machine", () => {
     const decision = await run();
     await decision.answer({ outcome: "approved" });
     expect(decision.visited).toEqual([
-      ...["Request signature", "Signature given"],
-      ...["Issue decision", "Publish decision"],
+      "Request signature",
+      "Signature given",
+      "Issue decision",
+      "Publish decision",
     ]);
     expect(decision.ending).toEqual({ status: "SUCCEEDED", output: { published: 3 } });
     await decision.close();

@@ -79,8 +79,13 @@ describe("the session machine", () => {
     expect(session.tokens.at(-1)?.payload).toMatchObject({ sessionId: "s-1", round: 1 });
     await session.clock.advance(day);
     expect(session.visited).toEqual([
-      ...["Invite voters", "Voting extended", "Invite voters", "Tally session", "Session counted"],
-      ...["Invite voters", ...counted],
+      "Invite voters",
+      "Voting extended",
+      "Invite voters",
+      "Tally session",
+      "Session counted",
+      "Invite voters",
+      ...counted,
     ]);
     expect(session.ending?.status).toBe("SUCCEEDED");
     await session.close();
@@ -111,7 +116,11 @@ describe("the session machine", () => {
     expect(session.state).toBe("Ask chair");
     await session.answer({ outcome: "settled" });
     expect(session.visited.slice(-5)).toEqual([
-      ...["Tally session", "Session counted", "Ask chair", "Announce result", "Draft decisions"],
+      "Tally session",
+      "Session counted",
+      "Ask chair",
+      "Announce result",
+      "Draft decisions",
     ]);
     expect(session.ending?.status).toBe("SUCCEEDED");
     await session.close();
@@ -131,8 +140,13 @@ describe("the session machine", () => {
     expect(session.state).toBe("Ask chair");
     await session.clock.advance(day);
     expect(session.visited.slice(-7)).toEqual([
-      ...["Escalate chair", "Chair reminded", "Ask chair", "Escalate chair", "Chair reminded"],
-      ...["Announce result", "Draft decisions"],
+      "Escalate chair",
+      "Chair reminded",
+      "Ask chair",
+      "Escalate chair",
+      "Chair reminded",
+      "Announce result",
+      "Draft decisions",
     ]);
     expect(session.ending?.status).toBe("SUCCEEDED");
     await session.close();

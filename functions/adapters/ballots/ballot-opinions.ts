@@ -29,7 +29,8 @@ export const opinionsIn = (at: At): Pick<BallotBoxes, "opinion" | "opinions" | "
     const TransactItems = [
       {
         Put: {
-          ...{ TableName, Item },
+          TableName,
+          Item,
           ...(version === 0
             ? { ConditionExpression: "attribute_not_exists(PK)" }
             : {
@@ -40,7 +41,8 @@ export const opinionsIn = (at: At): Pick<BallotBoxes, "opinion" | "opinions" | "
       },
       {
         ConditionCheck: {
-          ...{ TableName, Key: keys.box },
+          TableName,
+          Key: keys.box,
           ConditionExpression: "#state = :open AND closesAt > :now",
           ExpressionAttributeNames: { "#state": "state" },
           ExpressionAttributeValues: { ":open": "open", ":now": now },

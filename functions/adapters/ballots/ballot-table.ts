@@ -44,7 +44,9 @@ export const openBallotTable = (
   client: DynamoDBDocumentClient,
   TableName: string,
 ): BallotTable => ({
-  ...{ client, TableName, read: readingTogether(client, TableName) },
+  client,
+  TableName,
+  read: readingTogether(client, TableName),
 });
 
 /** One item of the ballot table as it stands at this moment. */

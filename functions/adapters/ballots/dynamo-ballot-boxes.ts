@@ -82,7 +82,8 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
           { ConditionCheck: { TableName, Key: keys.mandate(personId), ...mayAct(how) } },
           {
             ConditionCheck: {
-              ...{ TableName, Key: keys.succession(personId) },
+              TableName,
+              Key: keys.succession(personId),
               ConditionExpression: "attribute_not_exists(PK)",
             },
           },
@@ -200,12 +201,12 @@ const boxTakes = (how: CastFor | undefined, now: string) => {
   return how?.by === "written"
     ? {
         ConditionExpression: "#state = :closed",
-        ...{ ExpressionAttributeNames },
+        ExpressionAttributeNames,
         ExpressionAttributeValues: { ":one": 1, ":closed": "closed" },
       }
     : {
         ConditionExpression: "#state = :open AND closesAt > :now",
-        ...{ ExpressionAttributeNames },
+        ExpressionAttributeNames,
         ExpressionAttributeValues: { ":one": 1, ":open": "open", ":now": now },
       };
 };

@@ -46,7 +46,8 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
   const unvoted = ({ sessionId, round }: Place, memberId: string): Step => ({
     write: {
       ConditionCheck: {
-        ...{ TableName, Key: boxKeys(sessionId, round).marker(memberId) },
+        TableName,
+        Key: boxKeys(sessionId, round).marker(memberId),
         ConditionExpression: "attribute_not_exists(PK)",
       },
     },
@@ -57,12 +58,15 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
   const reseats = ({ sessionId, round }: Place, now: Instant, seen: number): Step => ({
     write: {
       Update: {
-        ...{ TableName, Key: boxKeys(sessionId, round).box },
+        TableName,
+        Key: boxKeys(sessionId, round).box,
         UpdateExpression: "SET seating = :next",
         ConditionExpression: `${taking} AND ${seen === 0 ? "attribute_not_exists(seating)" : "seating = :seen"}`,
         ExpressionAttributeNames: { "#state": "state" },
         ExpressionAttributeValues: {
-          ...{ ":open": "open", ":now": now, ":next": seen + 1 },
+          ":open": "open",
+          ":now": now,
+          ":next": seen + 1,
           ...(seen > 0 && { ":seen": seen }),
         },
       },
@@ -115,7 +119,9 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
         {
           write: {
             ConditionCheck: {
-              ...{ TableName, Key: keys.box, ConditionExpression: taking },
+              TableName,
+              Key: keys.box,
+              ConditionExpression: taking,
               ExpressionAttributeNames: { "#state": "state" },
               ExpressionAttributeValues: { ":open": "open", ":now": now },
             },
@@ -125,7 +131,9 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
         {
           write: {
             Delete: {
-              ...{ TableName, Key: keys.mandate(memberId), ConditionExpression: "id = :id" },
+              TableName,
+              Key: keys.mandate(memberId),
+              ConditionExpression: "id = :id",
               ExpressionAttributeValues: { ":id": id },
             },
           },

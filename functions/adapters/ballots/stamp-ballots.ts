@@ -14,5 +14,8 @@ export const bearsStamp = (check: EllipticCheck, ballot: SealedBallot): boolean 
 
 /** The envelope, its place, and nothing that tells of voter, time or order. */
 const stamped = ({ sessionId, round, id, envelope }: SealedBallot) => ({
-  ...{ sessionId, round, id, envelope },
+  sessionId,
+  round,
+  id,
+  envelope,
 });

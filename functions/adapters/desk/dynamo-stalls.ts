@@ -11,7 +11,8 @@ const Noted = z.object({ nominationId: Id, stall: Stall.optional() });
 
 const noted = (nominationId: string, stall: Stall | undefined) => ({
   ...keys.stall(nominationId),
-  ...{ nominationId, stall },
+  nominationId,
+  stall,
   ...(stall && {
     duePK: lists.dueOf("STALLS"),
     dueSK: `${stallKinds.indexOf(stall.kind)}#${stall.since}#${nominationId}`,

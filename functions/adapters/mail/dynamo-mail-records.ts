@@ -8,7 +8,12 @@ import type { WorkTable } from "../work-table.ts";
 import { troubles } from "../desk/troubles.ts";
 
 const Vain = MailRecord.pick({
-  ...{ id: true, personId: true, name: true, about: true, at: true, state: true },
+  id: true,
+  personId: true,
+  name: true,
+  about: true,
+  at: true,
+  state: true,
 });
 const Reader = MailRecord.pick({ personId: true });
 
@@ -24,7 +29,9 @@ export const dynamoMailRecords = (table: WorkTable): MailRecords => ({
     const [vain, waiting] = await Promise.all([
       troubles(table, Vain, "MAIL"),
       table.query(Vain, {
-        ...{ index: "byDue", partition: lists.dueOf("MAILS"), limit: mostWaiting },
+        index: "byDue",
+        partition: lists.dueOf("MAILS"),
+        limit: mostWaiting,
       }),
     ]);
     const late = waiting.items.filter(({ at }) => after(at, 3_600) <= now);

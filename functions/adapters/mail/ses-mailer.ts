@@ -178,7 +178,8 @@ export const sesMailer = (
     sendWaiting: async (asWanted) => {
       const left = after(clock.now(), -secondsOfItsWriter);
       const listed = await table.all(z.unknown(), {
-        ...{ index: "byDue", partition: lists.dueOf("MAILS") },
+        index: "byDue",
+        partition: lists.dueOf("MAILS"),
       });
       // One that cannot be read keeps none of the others waiting, and neither does one that fails.
       const waiting = listed.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());

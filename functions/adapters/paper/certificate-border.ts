@@ -14,8 +14,10 @@ export const insideBorder = outer + band + 5 * mm;
 export const drawBorder = (pen: Pen): void => {
   const { width, height } = pen.sheet;
   const frame = (inset: number): Rectangle => ({
-    ...{ x: inset, y: inset },
-    ...{ width: width - 2 * inset, height: height - 2 * inset },
+    x: inset,
+    y: inset,
+    width: width - 2 * inset,
+    height: height - 2 * inset,
   });
   const [outside, inside] = [frame(outer), frame(outer + band)];
   const middle = frame(outer + band / 2);
@@ -84,8 +86,10 @@ const corner = ({ x, y }: { readonly x: number; readonly y: number }): string =>
   const half = cornerSide / 2;
   const square = (inset: number) =>
     rectangle({
-      ...{ x: x - half + inset, y: y - half + inset },
-      ...{ width: cornerSide - 2 * inset, height: cornerSide - 2 * inset },
+      x: x - half + inset,
+      y: y - half + inset,
+      width: cornerSide - 2 * inset,
+      height: cornerSide - 2 * inset,
     });
   return [
     `q 1 g ${certificateInk.red} RG 1.4 w ${square(0)} B`,

@@ -15,7 +15,8 @@ export const askingUnits = (table: WorkTable): Pick<Registry, "asking" | "joinin
       provinces === undefined
         ? [{ index: "byDue" as const, partition: lists.dueOf("UNITS") }]
         : provinces.map((province) => ({
-            ...{ index: "byPlace" as const, partition: lists.placeOfAsking(province) },
+            index: "byPlace" as const,
+            partition: lists.placeOfAsking(province),
           }));
     const found = await Promise.all(
       places.map((place) =>

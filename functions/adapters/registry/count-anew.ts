@@ -24,7 +24,8 @@ import { keyOfAward } from "./registry-writes.ts";
 /** Where nominees are found, their sums, and what sessions say of scores, for data of before they were kept. */
 export const nominationsAnew = async (table: WorkTable): Promise<Write[]> => {
   const seasons = await table.all(Season, {
-    ...{ index: "byPlace", partition: lists.placeOfSeasons() },
+    index: "byPlace",
+    partition: lists.placeOfSeasons(),
   });
   const found = await fewAtOnce(seasons, ({ id }) =>
     table.all(Nominated, { partition: keys.season(id).PK, prefix: "NOMINATED#" }),
@@ -59,7 +60,8 @@ export const nominationsAnew = async (table: WorkTable): Promise<Write[]> => {
 /** The sums of what decisions granted, for those of before they were kept. */
 export const grantsAnew = async (table: WorkTable): Promise<Write[]> => {
   const seasons = await table.all(Season, {
-    ...{ index: "byPlace", partition: lists.placeOfSeasons() },
+    index: "byPlace",
+    partition: lists.placeOfSeasons(),
   });
   const found = await fewAtOnce(seasons, ({ id }) =>
     table.all(Decision, { index: "byPlace", partition: lists.placeOfDecisions(id) }),

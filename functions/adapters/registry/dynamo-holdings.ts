@@ -31,11 +31,15 @@ export const dynamoHoldings = (
           ];
           return {
             event: {
-              ...{ kind: "passed", at: clock.now(), actor },
+              kind: "passed",
+              at: clock.now(),
+              actor,
               facts: { ...facts, ...(seats && { seats: writeSeats(seats) }) },
             },
             writes: [
-              ...[...seatWrites(from), ...seatWrites(to), personWrite(successor)],
+              ...seatWrites(from),
+              ...seatWrites(to),
+              personWrite(successor),
               ...(proposal ? [proposalWrite(proposal)] : []),
               ...mailWrites(mails ?? [], clock.now()),
             ],
@@ -55,7 +59,9 @@ export const dynamoHoldings = (
           const seats = holder && writeSeats([{ ...held, email: holder.email }]);
           return {
             event: {
-              ...{ kind: "ended", at: clock.now(), actor },
+              kind: "ended",
+              at: clock.now(),
+              actor,
               facts: { ...facts, ...(seats !== undefined && { seats }) },
             },
             writes: [

@@ -53,15 +53,18 @@ export const dynamoPledges = (
     await table.write([
       { put, when: before ? { version: before.version } : "absent" },
       {
-        ...{ at: keys.pledgeSum(pledge, allianceId), set: { allianceId } },
+        at: keys.pledgeSum(pledge, allianceId),
+        set: { allianceId },
         add: { pledged: signed && !before?.signed ? 1 : 0 },
       },
     ]);
   },
   pledgesIn: (of, allianceId, cursor) =>
     table.query(Pledge, {
-      ...{ index: "byPlace", partition: lists.placeOfPledges(of, allianceId) },
-      ...{ limit: pageSize, cursor },
+      index: "byPlace",
+      partition: lists.placeOfPledges(of, allianceId),
+      limit: pageSize,
+      cursor,
     }),
   pledgeSums: (of) => table.all(PledgeSum, { partition: keys.pledgeSum(of, "").PK }),
 });

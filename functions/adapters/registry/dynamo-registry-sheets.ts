@@ -64,7 +64,8 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     const [organisations, roles] = await Promise.all([
       fewAtOnce(provinces, (province) =>
         table.all(Organisation, {
-          ...{ index: "byPlace", partition: lists.placeOfProvince(province) },
+          index: "byPlace",
+          partition: lists.placeOfProvince(province),
           only: Object.keys(Organisation.shape),
         }),
       ),

@@ -50,11 +50,15 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const personByEmail = async (email: string) => {
     const [found, before] = await Promise.all([
       table.query(Person, {
-        ...{ index: "byPlace", partition: lists.placeOfEmail(email) },
-        ...{ prefix: `${email.toLowerCase()}#`, limit: 1 },
+        index: "byPlace",
+        partition: lists.placeOfEmail(email),
+        prefix: `${email.toLowerCase()}#`,
+        limit: 1,
       }),
       table.query(Person, {
-        ...{ index: "byPlace", partition: lists.placeOfEmailBefore(email), limit: 1 },
+        index: "byPlace",
+        partition: lists.placeOfEmailBefore(email),
+        limit: 1,
       }),
     ]);
     return found.items.at(0) ?? before.items.at(0);
@@ -100,15 +104,18 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     organisationsOf,
     organisationsFrom: async (province, day, cursor) => {
       const page = await table.query(Organisation, {
-        ...{ index: "byPlace", partition: lists.placeOfProvince(province) },
-        ...{ limit: pageSize, cursor },
+        index: "byPlace",
+        partition: lists.placeOfProvince(province),
+        limit: pageSize,
+        cursor,
       });
       return { ...page, items: page.items.filter((one) => inForce(one, day)) };
     },
     ...unitNames(table),
     allianceOf: async (province, day) => {
       const all = await table.all(Organisation, {
-        ...{ index: "byPlace", partition: lists.placeOfProvince(province) },
+        index: "byPlace",
+        partition: lists.placeOfProvince(province),
         prefix: "provincial-alliance#",
       });
       return all.find((alliance) => inForce(alliance, day));

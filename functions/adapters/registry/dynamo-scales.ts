@@ -27,7 +27,11 @@ export const dynamoScales = (
             {
               put: {
                 ...keys.scale(clusterId, year),
-                ...{ clusterId, year, criteria, used: false, version: version + 1 },
+                clusterId,
+                year,
+                criteria,
+                used: false,
+                version: version + 1,
               },
               when: known ? { version } : "absent",
             },

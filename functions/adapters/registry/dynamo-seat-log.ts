@@ -137,7 +137,9 @@ export const loadingOf = async (
   const moved = await readdressed(table, people);
   const seats = writeSeats([...moved, ...(await withAddresses(table, filled, people))]);
   return {
-    ...{ kind: "loaded", at, actor: { kind: "system" } },
+    kind: "loaded",
+    at,
+    actor: { kind: "system" },
     facts: { file, roles: String(roles.length), people: String(people.length), seats },
   };
 };

@@ -91,8 +91,13 @@ const inParts = (writes: readonly Write[]): Write[][] =>
   );
 
 const nothing: RegistryFile = {
-  ...{ organisations: [], people: [], roles: [] },
-  ...{ clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+  organisations: [],
+  people: [],
+  roles: [],
+  clusters: [],
+  campaigns: [],
+  seasons: [],
+  pastAwards: [],
 };
 
 /** The writes of a data file, without the organisations, clusters and seasons that were changed on the pages. */
@@ -125,7 +130,8 @@ const Layout = z.object({ layout: z.int() });
 /** Once for each way in which the store keeps the registry: the rows that lay otherwise before. */
 const relisted = async (table: WorkTable): Promise<Write[]> => {
   const alliances = await table.all(Organisation, {
-    ...{ index: "byQueue", partition: lists.queueOfAlliances() },
+    index: "byQueue",
+    partition: lists.queueOfAlliances(),
   });
   const provinces = [...new Set(alliances.map(({ province }) => province))];
   const units = await fewAtOnce(provinces, (province) =>
@@ -143,7 +149,8 @@ const relisted = async (table: WorkTable): Promise<Write[]> => {
   );
   const asking = await table.all(Organisation, { index: "byDue", partition: lists.dueOf("UNITS") });
   const objections = await table.all(Objection, {
-    ...{ index: "byHolder", partition: lists.holderOfObjectionsBefore() },
+    index: "byHolder",
+    partition: lists.holderOfObjectionsBefore(),
   });
   return [
     ...objections.map(objectionWrite),
@@ -152,7 +159,8 @@ const relisted = async (table: WorkTable): Promise<Write[]> => {
       placeWrite(unit),
     ),
     ...people.map((person): Write => ({
-      ...{ at: keys.person(person.id), set: queueOfName("PEOPLE", person) },
+      at: keys.person(person.id),
+      set: queueOfName("PEOPLE", person),
     })),
     ...roles
       .flat()

@@ -45,7 +45,8 @@ export const queueOfSeat = ({ role, organisationId, personId }: PersonRole) => (
 
 /** Everybody who ever held a role. */
 export const listOfRole = (role: RoleName) => ({
-  ...{ index: "byQueue" as const, partition: lists.queueOfRole(role) },
+  index: "byQueue" as const,
+  partition: lists.queueOfRole(role),
   ...(role !== "officer" && { prefix: `${role}#` }),
 });
 

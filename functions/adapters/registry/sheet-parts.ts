@@ -44,7 +44,9 @@ export const sheetParts = (
   return parts.map((part, number) => ({
     put: {
       ...keys.sheetPart(id, number),
-      ...{ at, ttl, state: "waiting" },
+      at,
+      ttl,
+      state: "waiting",
       changes: deflateRawSync(JSON.stringify(part)).toString("base64"),
     },
   }));
@@ -89,7 +91,10 @@ const writePart = async (table: WorkTable, { PK, SK, at, changes }: SheetPart): 
     organisations: all.flatMap(({ organisations }) => organisations),
     people: all.flatMap(({ people }) => people),
     roles: all.flatMap(({ roles }) => roles),
-    ...{ clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+    clusters: [],
+    campaigns: [],
+    seasons: [],
+    pastAwards: [],
   };
   const mails = all.flatMap((change) => change.mails);
   try {

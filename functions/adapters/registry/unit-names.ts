@@ -32,13 +32,15 @@ export const unitNames = (
     const number = bareNumber(registrationNumber);
     const [called, numbered] = await Promise.all([
       table.query(UnitName, {
-        ...{ index: "byPlace", partition: lists.placeOfCalled(province, bareName(name)) },
+        index: "byPlace",
+        partition: lists.placeOfCalled(province, bareName(name)),
         limit: mostTwins,
       }),
       number === ""
         ? { items: [] }
         : table.query(UnitName, {
-            ...{ index: "byQueue", partition: lists.queueOfNumbered(province, number) },
+            index: "byQueue",
+            partition: lists.queueOfNumbered(province, number),
             limit: mostTwins,
           }),
     ]);

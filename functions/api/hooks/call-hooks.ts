@@ -64,7 +64,8 @@ const tellSome = async (world: Telling, hook: Hook, part: readonly ListedChange[
     const why =
       nomination &&
       (await world.callHook(hook, {
-        ...{ id: `${change.nominationId}-${change.number}`, at: world.clock.now() },
+        id: `${change.nominationId}-${change.number}`,
+        at: world.clock.now(),
         body: JSON.stringify(callOf(change, nomination)),
       }));
     if (why !== undefined) return { took, why };

@@ -55,7 +55,11 @@ export const HooksPage = ({ frame, hooks, said, why = "", typed, problem }: Prop
           back={{ href: "/registry", label: words.back }}
         >
           <TextField
-            {...{ language, errors, name: "url", label: words.url, hint: words.urlHint }}
+            language={language}
+            errors={errors}
+            name="url"
+            label={words.url}
+            hint={words.urlHint}
             value={typed}
             maxlength={500}
           />

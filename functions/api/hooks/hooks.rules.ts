@@ -44,7 +44,10 @@ export const callOf = (
     type: `nomination.${kind}`,
     timestamp: at,
     data: {
-      ...{ nomination: id, award, season: seasonId, organisation: ownerId },
+      nomination: id,
+      award,
+      season: seasonId,
+      organisation: ownerId,
       ...(stage.success && { stage: stage.data }),
       ...(ending.success && { ending: ending.data }),
       ...(decision !== undefined && { decision }),

@@ -43,7 +43,11 @@ const newHook = (
 ): Hook => {
   const since = clock.now();
   return {
-    ...{ id: random.id("h"), url, secret: secretOf(random.token()), since, version: 0 },
+    id: random.id("h"),
+    url,
+    secret: secretOf(random.token()),
+    since,
+    version: 0,
     by: { personId: person.id, name: person.name },
     told: changes.placeAt(since),
   };

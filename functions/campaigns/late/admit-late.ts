@@ -43,18 +43,20 @@ export const admitLate =
     const [before] = await registry.pledges(year, [unit.id]);
     if (before?.signed) return refuse([{ field: "unit", problem: "signed" }]);
     const late = before?.late ?? {
-      ...{ reason: typed.reason, by: viewer.person.name, at: clock.now() },
+      reason: typed.reason,
+      by: viewer.person.name,
+      at: clock.now(),
     };
     const pledge: Pledge = {
-      ...{
-        campaignId: year.campaignId,
-        year: year.year,
-        organisationId: unit.id,
-        name: unit.name,
-        late,
-        version: 0,
-      },
-      ...{ allianceId: home.allianceId, titles: [], targets: [] },
+      campaignId: year.campaignId,
+      year: year.year,
+      organisationId: unit.id,
+      name: unit.name,
+      late,
+      version: 0,
+      allianceId: home.allianceId,
+      titles: [],
+      targets: [],
     };
     if (!before) await registry.keepPledge(pledge, undefined);
     await tellUnit(world, year, unit, late.reason);

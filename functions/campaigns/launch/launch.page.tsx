@@ -22,7 +22,11 @@ export const LaunchPage = ({ frame, campaigns, form, errors = [] }: Props) => {
   const said = { ...campaignWords[language].errors, ...words.errors };
   const mistakes = errors.map(({ field, problem }) => ({ field, message: said[problem] }));
   const field = (name: "pledge" | "until" | "year") => ({
-    ...{ language, name, label: words[name], errors: mistakes, value: form[name] },
+    language,
+    name,
+    label: words[name],
+    errors: mistakes,
+    value: form[name],
   });
   return (
     <Layout frame={frame} title={words.title}>
@@ -34,7 +38,7 @@ export const LaunchPage = ({ frame, campaigns, form, errors = [] }: Props) => {
         act={words.act}
         back={{ href: "/campaigns", label: words.back }}
       >
-        <ChooseCampaign {...{ language, campaigns, form, mistakes }} />
+        <ChooseCampaign language={language} campaigns={campaigns} form={form} mistakes={mistakes} />
         <TextField {...field("year")} width="short" inputmode="numeric" maxlength={4} />
         {errors.some(({ problem }) => problem === "no-clusters") && (
           <p>

@@ -25,7 +25,8 @@ export type LaunchError = {
 
 /** Takes the form's fields out of what was posted. */
 export const typedLaunch = (form: URLSearchParams): LaunchForm => ({
-  ...{ year: form.get("year") ?? "", until: form.get("until") ?? "" },
+  year: form.get("year") ?? "",
+  until: form.get("until") ?? "",
   pledge: form.get("pledge") ?? "",
   ...typedCampaign(form),
 });
@@ -47,14 +48,18 @@ export const blankLaunch = (
   const soon = new Date(Date.parse(today) + leastDays * 86_400_000).toISOString().slice(0, 10);
   const usual = `${year}-02-28`;
   return {
-    ...{ year: String(year), until: usual > soon ? usual : soon, pledge },
+    year: String(year),
+    until: usual > soon ? usual : soon,
+    pledge,
     ...campaignForm(campaigns.find((one) => inForce(one, `${year}-01-01`))?.id),
   };
 };
 
 /** A form filled in with a year that is open, to be prolonged. */
 export const formOf = ({ year, until, pledge, campaignId }: CampaignYear): LaunchForm => ({
-  ...{ year: String(year), until, pledge },
+  year: String(year),
+  until,
+  pledge,
   ...campaignForm(campaignId),
 });
 

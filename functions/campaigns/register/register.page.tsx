@@ -149,7 +149,10 @@ const UsualTarget = ({
 const OwnTarget = ({ language, mistakes, target, at }: TargetProps) => {
   const words = registerWords[language];
   const field = (name: keyof TypedTarget) => ({
-    ...{ language, name: `${name}-${at}`, label: words[name], value: target[name] },
+    language,
+    name: `${name}-${at}`,
+    label: words[name],
+    value: target[name],
     errors: mistakes,
   });
   return (

@@ -65,7 +65,9 @@ export const typedRegistration = (form: URLSearchParams): RegisterForm => {
   return {
     titles: form.getAll("titles"),
     targets: rows.map((at) => ({
-      ...{ name: text("name", at), unit: text("unit", at), figure: text("figure", at) },
+      name: text("name", at),
+      unit: text("unit", at),
+      figure: text("figure", at),
     })),
     position: form.get("position") ?? "",
   };

@@ -50,9 +50,15 @@ export const signPledge =
     const ask = (typed: RegisterForm, consent: Consent, errors: readonly RegisterError[] = []) =>
       show(
         RegisterPage({
-          ...{ frame, year, unit, person, pledge, errors },
+          frame,
+          year,
+          unit,
+          person,
+          pledge,
+          errors,
           consent,
-          ...{ form: typed, usual },
+          form: typed,
+          usual,
         }),
         errors.length > 0 || consent === "missing" ? 422 : 200,
       );
@@ -76,14 +82,12 @@ export const signPledge =
       const before = attempt === 1 ? pledge : await find();
       if (before && isSame(before, { ...read.registered, signed: by })) return;
       const next: Pledge = {
-        ...{
-          campaignId: year.campaignId,
-          year: year.year,
-          organisationId: unit.id,
-          name: unit.name,
-          version: 0,
-        },
-        ...{ allianceId: before?.allianceId ?? home.allianceId },
+        campaignId: year.campaignId,
+        year: year.year,
+        organisationId: unit.id,
+        name: unit.name,
+        version: 0,
+        allianceId: before?.allianceId ?? home.allianceId,
         ...(before?.late && { late: before.late }),
         ...read.registered,
         signed: { ...by, at: clock.now() },

@@ -25,15 +25,24 @@ export const registeredWorkbook = (
         name: words.unit,
         notes,
         columns: [
-          ...[words.alliance, words.unit, words.titles, words.signed],
-          ...[words.position, words.day, words.lateReason],
+          words.alliance,
+          words.unit,
+          words.titles,
+          words.signed,
+          words.position,
+          words.day,
+          words.lateReason,
         ],
         rows: units.map(({ alliance, pledge }) => {
           const { name, signed, late } = pledge;
           return [
-            ...[alliance, name, titleNames(pledge, language).join("; ")],
-            ...[signed?.name ?? words.mayStill, signed?.position ?? null],
-            ...[signed ? { day: dayOf(signed.at) } : null, late?.reason ?? null],
+            alliance,
+            name,
+            titleNames(pledge, language).join("; "),
+            signed?.name ?? words.mayStill,
+            signed?.position ?? null,
+            signed ? { day: dayOf(signed.at) } : null,
+            late?.reason ?? null,
           ];
         }),
       },
@@ -43,7 +52,11 @@ export const registeredWorkbook = (
         columns: [words.alliance, words.unit, words.targets, words.figure, words.measure],
         rows: units.flatMap(({ alliance, pledge }) =>
           pledge.targets.map(({ name, figure, unit }) => [
-            ...[alliance, pledge.name, name, figure, unit],
+            alliance,
+            pledge.name,
+            name,
+            figure,
+            unit,
           ]),
         ),
       },

@@ -78,9 +78,9 @@ export const RegisteredPage = (props: Props) => {
         <a href={`/campaigns/sheet.xlsx?year=${year.id}${only}`}>{words.download}</a>
       </p>
       {shown.alliance ? (
-        <Units {...{ ...props, year }} {...shown} />
+        <Units {...props} year={year} {...shown} />
       ) : (
-        <Alliances {...{ ...props, year }} {...shown} />
+        <Alliances {...props} year={year} {...shown} />
       )}
       {deskSeat(frame.viewer) && (
         <ul>
@@ -176,7 +176,7 @@ const Units = ({ frame, year, alliance, pledges, next }: UnitsProps) => {
           unit: pledge.name,
           titles: <Lines lines={titleNames(pledge, language)} />,
           targets: <Lines lines={pledge.targets.map((one) => targetText(one, language))} />,
-          signed: <Signed {...{ frame, pledge }} />,
+          signed: <Signed frame={frame} pledge={pledge} />,
         }))}
         empty={words.nobody}
       />

@@ -15,7 +15,10 @@ export const showRegistered =
     const { years, year, alliance, alliances } = await findRegistered(world)(viewer, query);
     const sent = query.get("asked") ?? "";
     const props = {
-      ...{ frame, years, year, today: dayOf(world.clock.now()) },
+      frame,
+      years,
+      year,
+      today: dayOf(world.clock.now()),
       asked: /^\d{1,4}$/.test(sent) ? Number(sent) : undefined,
     };
     if (!year) return show(RegisteredPage({ ...props, shown: { rows: [] } }));

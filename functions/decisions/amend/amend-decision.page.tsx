@@ -97,7 +97,8 @@ const AmendScope = ({ frame: { language }, lines, count, typed, errors }: Props)
   const words = amendWords[language];
   return (
     <RadioGroup
-      {...{ language, errors }}
+      language={language}
+      errors={errors}
       name="scope"
       label={words.scope}
       value={typed.scope}
@@ -108,7 +109,8 @@ const AmendScope = ({ frame: { language }, lines, count, typed, errors }: Props)
           label: words.named,
           more: (
             <CheckboxGroup
-              {...{ language, errors }}
+              language={language}
+              errors={errors}
               name="who"
               label={words.who}
               values={typed.who}
@@ -142,14 +144,16 @@ const AmendRows = ({ frame: { language }, lines, typed, errors }: Props) => {
         <fieldset class="field">
           <legend>{words.change(at + 1)}</legend>
           <SelectField
-            {...{ language, errors }}
+            language={language}
+            errors={errors}
             name={`nominee-${at}`}
             label={words.nominee}
             value={nominee}
             options={[{ value: "", label: words.choose }, ...nominees]}
           />
           <RadioGroup
-            {...{ language, errors }}
+            language={language}
+            errors={errors}
             name={`part-${at}`}
             label={words.part}
             value={part}
@@ -160,7 +164,8 @@ const AmendRows = ({ frame: { language }, lines, typed, errors }: Props) => {
             }))}
           />
           <TextField
-            {...{ language, errors }}
+            language={language}
+            errors={errors}
             name={`to-${at}`}
             label={words.to}
             hint={words.toHint}

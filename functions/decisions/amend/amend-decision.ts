@@ -92,7 +92,10 @@ const viewOf = async (
   const season = await registry.season(decision.seasonId);
   if (!season) throw new NotFound("season");
   return {
-    ...{ frame, act, formId, decisionId: decision.id },
+    frame,
+    act,
+    formId,
+    decisionId: decision.id,
     number: decisionNumber(decision.number ?? 0),
     subject: decisionSubject(decision, season.kind),
     lines: currentLines(decision, await registry.organisations(ids)),

@@ -89,7 +89,10 @@ export const readAmendForm = (
   ];
   if (errors.length > 0) return { outcome: "wrong", errors };
   return {
-    ...{ outcome: "read", reason, basis, askedBy },
+    outcome: "read",
+    reason,
+    basis,
+    askedBy,
     nominationIds:
       act !== "revoke"
         ? []
@@ -109,7 +112,8 @@ const filled = ({ rows }: TypedAmendment) =>
     .filter(({ row: { nominee, to } }) => nominee !== "" || to !== "");
 
 const changeOf = ({ nominee, part, to }: TypedChange) => ({
-  ...{ nominationId: nominee, to },
+  nominationId: nominee,
+  to,
   part: LinePart.catch("name").parse(part),
 });
 

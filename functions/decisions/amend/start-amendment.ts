@@ -93,9 +93,21 @@ export const drawnUp = async (
     outcome: "drafted",
     original,
     decision: {
-      ...{ id: wanted.id, seasonId, award, year, awardees, state: "waiting", resumed: false },
+      id: wanted.id,
+      seasonId,
+      award,
+      year,
+      awardees,
+      state: "waiting",
+      resumed: false,
       amends: {
-        ...{ act, decisionId: original.id, number, date, reason, basis, askedBy },
+        act,
+        decisionId: original.id,
+        number,
+        date,
+        reason,
+        basis,
+        askedBy,
         subject: decisionSubject(original, season.kind),
         changes: changes.filter((one) =>
           awardees.some(({ nominationId }) => nominationId === one.nominationId),
@@ -103,7 +115,9 @@ export const drawnUp = async (
         lines: concerned,
         whole: awardees.length === standing.length,
       },
-      ...{ openedAt: now, due: dueAfter(now, workingDays), version: 0 },
+      openedAt: now,
+      due: dueAfter(now, workingDays),
+      version: 0,
     },
   };
 };

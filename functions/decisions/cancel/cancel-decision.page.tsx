@@ -41,7 +41,8 @@ export const CancelDecisionPage = ({ frame, decision, reason, wrong }: Props) =>
         back={{ href: here, label: words.keep }}
       >
         <TextArea
-          {...{ language, errors }}
+          language={language}
+          errors={errors}
           name="reason"
           label={words.cancelReason}
           hint={words.cancelReasonHint}

@@ -25,12 +25,17 @@ const cancelDecision =
     if (decision.state !== "waiting") return asking(false, 409);
     if (reason.length < 5 || reason.length > 500) return asking(true, 422);
     const outcome = await endDecision(world)(decision.id, {
-      ...{ at: world.clock.now(), why: "by-desk", reason, by: actorIn(seat) },
+      at: world.clock.now(),
+      why: "by-desk",
+      reason,
+      by: actorIn(seat),
     });
     return outcome === "signed"
       ? show(
           CancelDecisionPage({
-            ...{ frame, reason, wrong: false },
+            frame,
+            reason,
+            wrong: false,
             decision: { ...decision, state: "approved" },
           }),
           409,

@@ -81,7 +81,8 @@ export const certificateForm = (
   }
   const { as, inscription } = conferred;
   return {
-    ...{ act: "TẶNG", award: as.toLocaleUpperCase("vi") },
+    act: "TẶNG",
+    award: as.toLocaleUpperCase("vi"),
     ...(inscription !== undefined && { inscription }),
   };
 };

@@ -115,7 +115,9 @@ const GatherForm = ({ frame, group, title }: GroupProps) => {
         action="/decisions"
         act={words.gather(count)}
         values={{
-          ...{ season: season.id, award, decision: formId },
+          season: season.id,
+          award,
+          decision: formId,
           ...(before !== undefined && { before }),
           ...(after !== undefined && { after }),
         }}

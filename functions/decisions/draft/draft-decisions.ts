@@ -99,8 +99,11 @@ const recordHeld =
       await decisions.save({
         ...wanted,
         year: season.year,
-        ...{ state: "cancelled", cancelled: { at, why: "frozen", by: { kind: "system" } } },
-        ...{ resumed: true, openedAt: at, version: 0 },
+        state: "cancelled",
+        cancelled: { at, why: "frozen", by: { kind: "system" } },
+        resumed: true,
+        openedAt: at,
+        version: 0,
       });
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error; // Recorded by an earlier try.

@@ -10,8 +10,15 @@ type Props = { readonly frame: Frame; readonly decision: Decision };
 /** What happened to a decision, newest first, as its record tells. */
 export const DecisionHistory = ({ frame: { language }, decision }: Props) => {
   const words = oneDecisionWords[language];
-  const { openedAt, remindedAt, approval, publishedAt, cancelled, number } = decision;
-  const { amendedBy = [] } = decision;
+  const {
+    openedAt,
+    remindedAt,
+    approval,
+    publishedAt,
+    cancelled,
+    number,
+    amendedBy = [],
+  } = decision;
   const items: TimelineItem[] = [
     { at: openedAt, title: words.events.opened },
     ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: words.events.reminded }]),

@@ -26,8 +26,7 @@ export const remindSigner =
   (
     world: Pick<
       World,
-      | ("clock" | "decisions" | "mailer" | "mailRecords")
-      | ("nominations" | "publicUrl" | "registry")
+      "clock" | "decisions" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry"
     >,
   ) =>
   async ({

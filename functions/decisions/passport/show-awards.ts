@@ -22,7 +22,10 @@ export const showAwards =
     const address = `${world.publicUrl}/units/${unit.id}/awards`;
     return show(
       PassportPage({
-        ...{ frame, unit, before, address },
+        frame,
+        unit,
+        before,
+        address,
         awards: await pastAwardsOf(world)(nominee),
         day: dayOf(world.clock.now()),
         code: world.drawCode(address),

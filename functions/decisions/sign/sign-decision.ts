@@ -122,7 +122,8 @@ const approvalBy = (
   { personId, role, organisationId, email, hash, issuedAt }: Link,
   read: Pick<Approval, "at" | "draft" | "by">,
 ): Approval => ({
-  ...{ personId, ...signer },
+  personId,
+  ...signer,
   link: { role, organisationId, email, hash, mailedAt: issuedAt },
   ...read,
 });

@@ -21,7 +21,7 @@ import { ToSignPage, toSignSaid } from "./to-sign.page.tsx";
 
 type Signing = Pick<
   World,
-  ("clock" | "decisions" | "mailer" | "mailRecords") | ("nominations" | "publicUrl" | "registry")
+  "clock" | "decisions" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry"
 >;
 
 /** More are found when some of these are signed. */
@@ -48,7 +48,9 @@ export const toSign =
     }
     return show(
       ToSignPage({
-        ...{ frame, email: viewer.person.email, now },
+        frame,
+        email: viewer.person.email,
+        now,
         waiting: waiting.map((decision) => ({
           decision,
           missed: unreachedBy(inVain.get(decision.id) ?? [], now).find(

@@ -82,7 +82,7 @@ const Facts = ({ frame, facts, count, units }: Listed) => {
       <Amends frame={frame} facts={facts} />
       <h2>{facts.amends ? words.concerned(count) : words.awardees(count)}</h2>
       {facts.amendedBy.length > 0 && <p class="hint">{words.asNow}</p>}
-      <Awardees {...{ frame, facts, count, units }} />
+      <Awardees frame={frame} facts={facts} count={count} units={units} />
     </>
   );
 };

@@ -39,7 +39,8 @@ export const VerifyFormPage = ({ frame, typed, errors, compared }: Props) => {
       <PageHead title={words.formTitle} lead={words.formLead} />
       <form method="get" action="/verify">
         <TextField
-          {...{ language, errors }}
+          language={language}
+          errors={errors}
           name="number"
           label={words.number}
           hint={words.numberHint}
@@ -47,7 +48,8 @@ export const VerifyFormPage = ({ frame, typed, errors, compared }: Props) => {
           width="medium"
         />
         <TextField
-          {...{ language, errors }}
+          language={language}
+          errors={errors}
           name="year"
           label={words.year}
           hint={words.yearHint}

@@ -16,7 +16,10 @@ export const stageTitle = ({ nomination }: DeskRow, language: Language): string 
 
 /** What the row tells by itself, even before the sweep has seen it. */
 const isToldBeside: ReadonlySet<StallKind> = new Set([
-  ...(["no-cluster", "recused", "unreached", "vacant"] as const),
+  "no-cluster",
+  "recused",
+  "unreached",
+  "vacant",
 ]);
 
 /** Why the sweep found that a nomination does not move. */

@@ -15,17 +15,30 @@ export const deskTable = (rows: readonly DeskRow[], language: Language): Omit<Sh
   return {
     name: words.title,
     columns: [
-      ...[columns.nominee, columns.award, columns.province, columns.stage, columns.holder],
-      ...[columns.people, columns.since, columns.due, columns.daysLeft, columns.why],
+      columns.nominee,
+      columns.award,
+      columns.province,
+      columns.stage,
+      columns.holder,
+      columns.people,
+      columns.since,
+      columns.due,
+      columns.daysLeft,
+      columns.why,
     ],
     rows: rows.map((row) => {
       const { nomination, holder, daysLeft } = row;
       const { nominee, award, province, since, due } = nomination;
       const frozen = isFrozen(nomination);
       return [
-        ...[nominee.name, awardOf(award).name[language], province, stageTitle(row, language)],
-        ...[holder.organisation, holder.people.join(", ") || words.nobody],
-        ...[{ day: dayOf(since) }, due === undefined ? null : { day: dayOf(due) }],
+        nominee.name,
+        awardOf(award).name[language],
+        province,
+        stageTitle(row, language),
+        holder.organisation,
+        holder.people.join(", ") || words.nobody,
+        { day: dayOf(since) },
+        due === undefined ? null : { day: dayOf(due) },
         frozen ? null : (daysLeft ?? null),
         [...(frozen ? [freezeWords[language].mark] : []), ...troublesOf(row, language)].join("; "),
       ];

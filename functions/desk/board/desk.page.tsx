@@ -74,7 +74,12 @@ export const DeskPage = (props: Props) => {
       {props.stalled && (
         <>
           <Stalled frame={frame} sessions={sessions} {...props.stalled} />
-          <DeskWaiting {...{ frame, sessions, decisions, unreached: props.unreached }} />
+          <DeskWaiting
+            frame={frame}
+            sessions={sessions}
+            decisions={decisions}
+            unreached={props.unreached}
+          />
           <h2>{words.all}</h2>
         </>
       )}

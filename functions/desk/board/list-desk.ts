@@ -26,7 +26,9 @@ export const openOnes =
   async (filter: DeskFilter, cursor?: string, most?: number): Promise<Page<ListedNomination>> => {
     const now = clock.now();
     const wanted = {
-      ...{ called: filter.name.trim(), frozen: filter.frozenOnly, most },
+      called: filter.name.trim(),
+      frozen: filter.frozenOnly,
+      most,
       dueBefore: filter.overdueOnly ? now : undefined,
     };
     if (!isFiltered(filter)) return nominations.open(cursor, { most });

@@ -186,7 +186,9 @@ const eventFor = (
     kind: "frozen",
     facts: {
       ...where,
-      ...{ freeze: kind, paper, note },
+      freeze: kind,
+      paper,
+      note,
       ...(number !== undefined && { paperNumber: number }),
       ...(date !== undefined && { paperDate: date }),
     },

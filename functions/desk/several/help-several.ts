@@ -155,8 +155,16 @@ export const handler = page({
   for: "signed-in",
   run: given(
     {
-      ...{ clock, executions, links, mailer, mailRecords, nominations },
-      ...{ publicUrl, registry, sessions, stalls },
+      clock,
+      executions,
+      links,
+      mailer,
+      mailRecords,
+      nominations,
+      publicUrl,
+      registry,
+      sessions,
+      stalls,
     },
     helpSeveral,
   ),

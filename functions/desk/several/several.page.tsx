@@ -42,14 +42,21 @@ export const SeveralPage = (props: Props) => {
       ? []
       : [
           {
-            ...{ value: act, label: words.acts[act](count), hint: words.hints[act] },
+            value: act,
+            label: words.acts[act](count),
+            hint: words.hints[act],
             ...(act === "reassign" &&
               props.choices && {
                 more:
                   props.choices.length === 0 ? (
                     <p>{words.noSeat}</p>
                   ) : (
-                    <GiveTo {...{ language, typed, errors }} choices={props.choices} />
+                    <GiveTo
+                      language={language}
+                      typed={typed}
+                      errors={errors}
+                      choices={props.choices}
+                    />
                   ),
               }),
           },

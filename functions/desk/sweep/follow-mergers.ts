@@ -139,8 +139,13 @@ const moveSeat = async (
   if (!holder || !next || !before) return;
   const mail = seatMerged({ ...moved, holder, next, before, heir });
   const facts = {
-    ...{ role: from.role, organisation: from.organisationId, from: holder.id },
-    ...{ fromName: holder.name, to: next.id, toName: next.name, email: next.email },
+    role: from.role,
+    organisation: from.organisationId,
+    from: holder.id,
+    fromName: holder.name,
+    to: next.id,
+    toName: next.name,
+    email: next.email,
     reason: mergerReason(before, heir),
   };
   const ended = { ...from, until: dayBefore(dayOf(clock.now())) };
@@ -172,7 +177,8 @@ const followClusters = async (
     await registry.keep(
       { clusters: [clusterOf(cluster, heirs)] },
       {
-        ...{ kind: "corrected", actor: { kind: "system" } },
+        kind: "corrected",
+        actor: { kind: "system" },
         facts: { name: `${cluster.name}, ${cluster.year}`, reason: "Sáp nhập liên minh" },
       },
     );
@@ -209,8 +215,11 @@ const bringNomination =
     const occasion = `m${dayOf(at).replaceAll("-", "")}`;
     const mails = await askingForReviewer(world)(given.after, given.stage, occasion);
     const saved = await nominations.save({
-      ...{ before: nomination, after: given.after, events: [given.event] },
-      ...{ stage: given.stage, mails },
+      before: nomination,
+      after: given.after,
+      events: [given.event],
+      stage: given.stage,
+      mails,
     });
     await mailer.sendWritten(...mails);
     return saved;

@@ -76,8 +76,14 @@ export const noteStalls =
           adrift ? nominations.find(id) : nomination,
         ]);
         return {
-          ...{ nomination: latest ?? nomination, stage, events, adrift, before: earlier.get(id) },
-          ...{ isVotedOn, short: short.get(id), ...reached },
+          nomination: latest ?? nomination,
+          stage,
+          events,
+          adrift,
+          before: earlier.get(id),
+          isVotedOn,
+          short: short.get(id),
+          ...reached,
         };
       });
       const found = standings.map((standing) => ({

@@ -32,11 +32,15 @@ export const passToCluster = (
     const after = { ...nomination, ...next, due, updatedAt: at };
     const passed = { ...stage, holder: next.holder, due };
     const facts = {
-      ...{ stage: stage.stage, from: stage.holder.organisationId, due },
+      stage: stage.stage,
+      from: stage.holder.organisationId,
+      due,
       organisation: next.holder.organisationId,
     };
     await world.nominations.save({
-      ...{ before: nomination, after, stage: passed },
+      before: nomination,
+      after,
+      stage: passed,
       events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
     });
     return next.holder;

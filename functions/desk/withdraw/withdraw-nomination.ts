@@ -121,7 +121,10 @@ const takeBack = async (
 ): Promise<Awaited<ReturnType<ReturnType<typeof answerStage>>> | "signed"> => {
   try {
     return await answerStage(world)({
-      ...{ nominationId: id, visit, actor, then: closedEvent },
+      nominationId: id,
+      visit,
+      actor,
+      then: closedEvent,
       outcome: { outcome: "withdrawn" },
       event: { kind: "withdrawn", facts: { stage } },
       alter: (now) => {

@@ -50,7 +50,8 @@ export const WrongCells = (props: {
           { key: "right", title: words.right },
         ]}
         rows={shown.map(({ cell, found, right }) => ({
-          ...{ cell, right },
+          cell,
+          right,
           found: found === "" ? words.nothing : found.slice(0, 200),
         }))}
       />

@@ -41,7 +41,9 @@ export const toAsker =
     ]);
     if (!person || !asked) return [];
     const facts = {
-      ...{ nomination: now, to: person, publicUrl: world.publicUrl },
+      nomination: now,
+      to: person,
+      publicUrl: world.publicUrl,
       season: { name: season?.name ?? now.seasonId },
     };
     return [questionAnswered(facts, { whom, number, question: asked.text, answer, from })];

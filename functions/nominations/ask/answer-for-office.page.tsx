@@ -27,7 +27,8 @@ export const AnswerForOfficePage = (props: Props) => {
   const { language } = frame;
   const words = officeWords[language];
   const errors = (props.errors ?? []).map((field) => ({
-    ...{ field, message: words.answerErrors[field] },
+    field,
+    message: words.answerErrors[field],
   }));
   const { nominee, province, award } = nomination;
   const shared = { language, errors };
@@ -66,7 +67,8 @@ export const AnswerForOfficePage = (props: Props) => {
             label={words.verdict}
             value={typed?.verdict}
             options={verdicts.map((value) => ({
-              ...{ value, label: words.verdicts[value] },
+              value,
+              label: words.verdicts[value],
               more:
                 value === "against" ? (
                   <TextArea

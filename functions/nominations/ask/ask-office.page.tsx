@@ -29,7 +29,11 @@ export const AskOfficePage = (props: Props) => {
     message: word === "until" ? words.errors.until(consultRules.mostDays) : words.errors[word],
   }));
   const field = (name: keyof TypedOffice) => ({
-    ...{ language, name, errors, label: words[name], value: typed[name] },
+    language,
+    name,
+    errors,
+    label: words[name],
+    value: typed[name],
   });
   return (
     <Layout frame={frame} title={words.askTitle}>

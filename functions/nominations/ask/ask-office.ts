@@ -44,10 +44,15 @@ const askOffice =
   ): Promise<Reply> => {
     const now = world.clock.now();
     const shown = {
-      ...{ frame, nomination, back, done: query.has("said") },
+      frame,
+      nomination,
+      back,
+      done: query.has("said"),
       consulted: consultedIn(await world.nominations.events(nomination.id), now),
       typed: {
-        ...{ office: "", email: "", question: consultRules.question },
+        office: "",
+        email: "",
+        question: consultRules.question,
         until: dayOf(dueAfter(now, consultRules.workingDays)),
       },
     };
@@ -67,8 +72,13 @@ const askOffice =
       async (current, number, from) => {
         const { role, organisationId } = speaker.seat;
         const link: NewLink = {
-          ...{ purpose: "office", subjectId: current.id, occasion: number, email },
-          ...{ role, organisationId, personId: readerOf(mailbox, number) },
+          purpose: "office",
+          subjectId: current.id,
+          occasion: number,
+          email,
+          role,
+          organisationId,
+          personId: readerOf(mailbox, number),
           expires: after(due, consultRules.daysLate * 86_400),
         };
         const asked = { number, text: question, from, due, office };
@@ -100,7 +110,10 @@ export const askingOffice =
     ]);
     const { personId: id, email } = link;
     const facts = {
-      ...{ nomination, publicUrl, isOffice: true, to: { id, name: asked.office, email } },
+      nomination,
+      publicUrl,
+      isOffice: true,
+      to: { id, name: asked.office, email },
       season: { name: season?.name ?? nomination.seasonId },
     };
     const { purpose, subjectId, occasion, role, organisationId, expires } = link;

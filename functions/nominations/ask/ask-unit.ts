@@ -31,7 +31,10 @@ export const askUnit =
       world.registry.organisation(nomination.ownerId),
     ]);
     const shown = {
-      ...{ frame, nomination, back, unit: unit?.name ?? "" },
+      frame,
+      nomination,
+      back,
+      unit: unit?.name ?? "",
       questions: questionsIn(events),
       said: (["asked", "nobody"] as const).find((one) => one === query.get("said")),
     };
@@ -60,8 +63,13 @@ export const askingUnit =
     return toHolders(world)(seat, nomination, (facts) => ({
       ...questionAsked(facts, asked, `${world.publicUrl}/question/${linkPlace}`),
       link: {
-        ...{ purpose: "question", subjectId: nomination.id, occasion: asked.number, expires },
-        ...{ ...seat, personId: facts.to.id, email: facts.to.email },
+        purpose: "question",
+        subjectId: nomination.id,
+        occasion: asked.number,
+        expires,
+        ...seat,
+        personId: facts.to.id,
+        email: facts.to.email,
       },
     }));
   };

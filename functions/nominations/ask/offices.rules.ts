@@ -40,7 +40,9 @@ export const consultedIn = (
     const due = facts["due"] ?? at;
     return {
       ...question,
-      ...{ office: facts["office"] ?? "", due, late: (answer?.at ?? now) > due },
+      office: facts["office"] ?? "",
+      due,
+      late: (answer?.at ?? now) > due,
       verdict: verdictIn(answer?.facts["verdict"]),
       unreached: events.some(
         (event) => event.kind === "mail-bounced" && event.facts["person"] === reader,

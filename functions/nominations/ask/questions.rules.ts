@@ -25,7 +25,9 @@ export const questionsIn = (
   const saidIn = (event: NominationEvent): Said => ({
     text: event.facts["question"] ?? event.facts["answer"] ?? "",
     from: event.facts["from"] ?? "",
-    ...{ actor: event.actor, at: event.at, facts: event.facts },
+    actor: event.actor,
+    at: event.at,
+    facts: event.facts,
   });
   const answers = new Map(
     events

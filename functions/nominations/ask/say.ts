@@ -66,13 +66,15 @@ export const say =
       await nominations.save({
         before: nomination,
         after: {
-          ...{ ...nomination, updatedAt: at },
+          ...nomination,
+          updatedAt: at,
           ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
         },
         events: [
           {
             kind: isQuestion ? `${whom}-asked` : `${whom}-answered`,
-            ...{ at, actor },
+            at,
+            actor,
             facts: {
               ...facts,
               ...(isQuestion

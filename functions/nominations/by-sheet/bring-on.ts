@@ -75,16 +75,15 @@ const draft = async (world: Bringing, { list, people, seat, purpose }: Work): Pr
     const { id: listId, seasonId, award, ownerId } = list;
     const made = newNomination(
       {
-        ...{
-          id: nominationOf(world.digester, list, person),
-          listId,
-          seasonId,
-          award,
-          ownerId,
-          ...home,
-        },
+        id: nominationOf(world.digester, list, person),
+        listId,
+        seasonId,
+        award,
+        ownerId,
+        ...home,
         nominee: { kind: "individual", name, position, organisationId: ownerId },
-        ...{ achievements, earlierAwards },
+        achievements,
+        earlierAwards,
       },
       by,
     );

@@ -54,7 +54,9 @@ export const checkPeople = (filled: readonly FilledPerson[], known: KnownPeople)
     const found = [...textProblems(row), ...personProblems(row.person, { known, nominated, rows })];
     if (!rows.has(keyOf(row.person))) rows.set(keyOf(row.person), row.person.row);
     return found.map(([column, problem]): WrongCell => ({
-      ...{ cell: row.at(column), found: row.person[column], problem },
+      cell: row.at(column),
+      found: row.person[column],
+      problem,
     }));
   });
   const people = filled.map(({ person }) => ({

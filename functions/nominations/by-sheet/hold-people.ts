@@ -29,12 +29,16 @@ export const holdPeople =
   async (filled: readonly FilledPerson[], { season, award, owner }: Purpose) => {
     const histories = await awardHistories(world)(
       filled.map(({ person }) => ({
-        ...{ nominationId: String(person.row), kind: "individual" },
-        ...{ name: person.nomineeName, organisationId: owner.id },
+        nominationId: String(person.row),
+        kind: "individual",
+        name: person.nomineeName,
+        organisationId: owner.id,
       })),
     );
     return checkPeople(filled, {
-      ...{ season, award, day: dayOf(world.clock.now()) },
+      season,
+      award,
+      day: dayOf(world.clock.now()),
       campaign: await world.registry.campaign(season.campaignId),
       histories: new Map([...histories].map(([row, awards]) => [Number(row), awards])),
       nominated: await nominatedNow(world, { season, award, owner }),

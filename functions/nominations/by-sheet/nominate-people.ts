@@ -77,8 +77,15 @@ export const handler = page({
   for: "signed-in",
   run: given(
     {
-      ...{ clock, digester, executions, links, mailer },
-      ...{ nominations, peopleLists, publicUrl, registry },
+      clock,
+      digester,
+      executions,
+      links,
+      mailer,
+      nominations,
+      peopleLists,
+      publicUrl,
+      registry,
     },
     nominatePeople,
   ),

@@ -39,7 +39,9 @@ export const TakePeoplePage = (props: Props) => {
         <WrongCells
           language={language}
           wrong={wrong.map(({ cell, found, problem }) => ({
-            ...{ cell, found, right: personProblemSentence(problem, language) },
+            cell,
+            found,
+            right: personProblemSentence(problem, language),
           }))}
         />
       )}

@@ -23,7 +23,7 @@ import { TakePeoplePage } from "./take-people.page.tsx";
 
 type Taking = Pick<
   World,
-  ("clock" | "makeWorkbook" | "nominations" | "peopleLists") | ("random" | "readTable" | "registry")
+  "clock" | "makeWorkbook" | "nominations" | "peopleLists" | "random" | "readTable" | "registry"
 >;
 
 /** Takes people as a spreadsheet, all or none of them, and keeps the list until it is looked over. */
@@ -41,7 +41,7 @@ export const takePeople =
     if (!owner) throw new Forbidden("officer");
     const purpose = { ...(await chosen(world, asked)), owner };
     const obstacles = await hindrancesOf(world)(purpose);
-    const shown = { ...{ frame, owners, obstacles }, ...purpose };
+    const shown = { frame, owners, obstacles, ...purpose };
     if (method === "GET" || obstacles.length > 0)
       return show(TakePeoplePage(shown), method === "GET" ? 200 : 422);
     const table = await sentTable(world)(uploaded);
@@ -57,9 +57,15 @@ export const takePeople =
     const id = world.random.id("l");
     await world.peopleLists.keep(
       {
-        ...{ id, ownerId: owner.id, seasonId: purpose.season.id, award: purpose.award },
-        ...{ at: world.clock.now(), people: people.length, namesakes: namesakes.slice(0, 20) },
-        ...{ state: "checked", done: 0 },
+        id,
+        ownerId: owner.id,
+        seasonId: purpose.season.id,
+        award: purpose.award,
+        at: world.clock.now(),
+        people: people.length,
+        namesakes: namesakes.slice(0, 20),
+        state: "checked",
+        done: 0,
       },
       people,
     );

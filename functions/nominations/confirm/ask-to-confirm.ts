@@ -63,8 +63,13 @@ const asking = async (
   const mails = await toOfficers(world)(nomination, (facts) => ({
     ...factsAsked(facts, { writer: writer.name, link }),
     link: {
-      ...{ purpose: "facts", subjectId: nomination.id, occasion: nomination.version },
-      ...{ ...seat, personId: facts.to.id, email: facts.to.email, expires },
+      purpose: "facts",
+      subjectId: nomination.id,
+      occasion: nomination.version,
+      ...seat,
+      personId: facts.to.id,
+      email: facts.to.email,
+      expires,
     },
   }));
   return mails.filter(({ to }) => !maybeOnePerson(to, writer));

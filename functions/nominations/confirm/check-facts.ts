@@ -47,8 +47,12 @@ export const checkFacts =
     // Nobody confirms what he or she wrote, by whatever account.
     if (!writer || maybeOnePerson(writer, person)) throw new Forbidden("own");
     const page = {
-      ...{ frame, nomination, facts, filesAt },
-      ...{ unit: unit?.name ?? "", writer: writer.name },
+      frame,
+      nomination,
+      facts,
+      filesAt,
+      unit: unit?.name ?? "",
+      writer: writer.name,
       files: currentFiles(files),
     };
     if (!mayEdit(nomination)) return show(ConfirmPage({ ...page, said: "sealed" }));
@@ -74,7 +78,8 @@ export const checkFacts =
         events: [
           {
             kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
-            ...{ at: by.at, actor: actorIn(seat) },
+            at: by.at,
+            actor: actorIn(seat),
             facts: {
               facts: FactName.options
                 .filter((name) => checked[name] && checked[name].wrong === undefined)

@@ -157,7 +157,12 @@ const showForm = async (
   );
   return show(
     DescribeNominationPage({
-      ...{ frame, nomination, typed, outline, part, parts },
+      frame,
+      nomination,
+      typed,
+      outline,
+      part,
+      parts,
       answers: shown,
       carried: answers === undefined && isCarried(part, answersOf(nomination, year), shown),
       elsewhere: elsewhere ?? false,

@@ -125,8 +125,12 @@ export const doubtSentence = (doubt: Doubt, language: Language): string => {
   const words = describeWords[language];
   if ("written" in doubt) {
     const sentences = {
-      ...{ year: words.year, "small-sum": words.smallSum, "huge-sum": words.hugeSum },
-      ...{ jump: words.jump, beyond: words.beyond, "no-share": words.noShare },
+      year: words.year,
+      "small-sum": words.smallSum,
+      "huge-sum": words.hugeSum,
+      jump: words.jump,
+      beyond: words.beyond,
+      "no-share": words.noShare,
     };
     return sentences[doubt.problem.kind](doubt.written);
   }

@@ -35,8 +35,16 @@ export const Questions = ({ frame, nomination, questions, is, ...view }: Nominat
           )}
         </section>
       )}
-      <ConsultedOffices {...{ language, consulted, askAt: mayAsk ? askAt : undefined }} />
-      <PublicObjections {...{ language, objections, published: nomination.published }} />
+      <ConsultedOffices
+        language={language}
+        consulted={consulted}
+        askAt={mayAsk ? askAt : undefined}
+      />
+      <PublicObjections
+        language={language}
+        objections={objections}
+        published={nomination.published}
+      />
     </>
   );
 };

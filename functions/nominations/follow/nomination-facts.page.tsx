@@ -45,7 +45,7 @@ export const NominationFacts = ({
       {pledge && (
         <section aria-labelledby="pledge">
           <h2 id="pledge">{pledgeWords[language].title}</h2>
-          <PledgeFacts {...{ language, pledge, lines: nomination.scoreSheet?.lines }} />
+          <PledgeFacts language={language} pledge={pledge} lines={nomination.scoreSheet?.lines} />
         </section>
       )}
       {nomination.scoreSheet && (

@@ -35,7 +35,8 @@ export const showNomination =
         ...standing,
         frame,
         is: {
-          ...{ owner: isOfficer || writer, writer },
+          owner: isOfficer || writer,
+          writer,
           desk,
           reviewer: seatOf(viewer, ["reviewer"], nomination.allianceId) !== undefined,
         },

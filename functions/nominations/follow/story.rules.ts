@@ -78,8 +78,8 @@ const linesOf = (
   language: Language,
 ): string[] => {
   const words = timelineWords[language];
-  const { stage, organisation, due, slot, name, reason, refusal, version, formerName } = facts;
-  const { number } = facts;
+  const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } =
+    facts;
   const place = organisations.find(({ id }) => id === organisation)?.name;
   const verdict = verdictIn(facts["verdict"]);
   const lines = [

@@ -50,7 +50,11 @@ export const basesByHand = (regulations: readonly VoteRegulation[] = []): string
   regulations.map(({ number, issuer }) => `Căn cứ ${citedByNumber({ number })} của ${issuer}`);
 
 const kinds: Readonly<Record<string, string>> = {
-  ...{ QĐ: "Quyết định", NĐ: "Nghị định", NQ: "Nghị quyết", TT: "Thông tư", QC: "Quy chế" },
+  QĐ: "Quyết định",
+  NĐ: "Nghị định",
+  NQ: "Nghị quyết",
+  TT: "Thông tư",
+  QC: "Quy chế",
 };
 
 /** A document by the kind that stands in its number: `Quyết định số 45/QĐ-LMHTXVN`. */

@@ -53,7 +53,16 @@ const paperOf = async (
   const cluster =
     clusterId === undefined ? undefined : (await registry.cluster(clusterId, season.year))?.name;
   return returnNotice({
-    ...{ nomination, season, owner, alliance, cluster, returned, revision, judged, reviewer, mode },
+    nomination,
+    season,
+    owner,
+    alliance,
+    cluster,
+    returned,
+    revision,
+    judged,
+    reviewer,
+    mode,
   });
 };
 

@@ -36,9 +36,11 @@ export const signedBy = (
   confirmed === undefined
     ? { number: null, code, date: null, signature: { title, hint: words.hint, name: "" } }
     : {
-        ...{ number: null, date: dayOf(confirmed.at) },
+        number: null,
+        date: dayOf(confirmed.at),
         signature: {
-          ...{ title, name: confirmed.by },
+          title,
+          name: confirmed.by,
           hint: letterWords.confirmed(momentInWords(confirmed.at), confirmed.email),
         },
       };

@@ -32,7 +32,10 @@ export const objectionsIn = (events: readonly NominationEvent[]): readonly Answe
   events
     .filter(({ kind }) => kind === "objection-answered")
     .map(({ facts, at }) => ({
-      ...{ number: Number(facts["to"]), at, from: facts["from"] ?? "" },
+      number: Number(facts["to"]),
+      at,
+      from: facts["from"] ?? "",
       finding: findingIn(facts["finding"]) ?? "vague",
-      ...{ text: facts["objection"], answer: facts["answer"] ?? "" },
+      text: facts["objection"],
+      answer: facts["answer"] ?? "",
     }));

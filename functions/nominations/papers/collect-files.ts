@@ -64,7 +64,9 @@ const showFiles = async (
   ]);
   const there = `/nominations/${nomination.id}`;
   return showPapers(world)(visit, {
-    ...{ id: nomination.id, files, slots: slotEntries(nomination, files, scale) },
+    id: nomination.id,
+    files,
+    slots: slotEntries(nomination, files, scale),
     of: {
       over: `${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`,
       lead: filesWords[language].lead,

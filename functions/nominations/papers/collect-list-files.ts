@@ -26,7 +26,9 @@ export const collectListFiles =
     const { language } = visit.frame;
     const words = filesWords[language];
     return showPapers(world)(visit, {
-      ...{ id: list.id, files, slots: listPapers(list, files) },
+      id: list.id,
+      files,
+      slots: listPapers(list, files),
       of: {
         over: `${words.forAll(list.people)} · ${awardOf(list.award).name[language]}`,
         lead: words.leadForAll,

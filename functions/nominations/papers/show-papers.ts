@@ -25,7 +25,10 @@ export const showPapers =
     const awaited = awaitedFile(query, files);
     return show(
       CollectFilesPage({
-        ...{ frame, of, slots, awaited },
+        frame,
+        of,
+        slots,
+        awaited,
         forms: await formsFor(world, papers, query.get("replace")),
         ...(awaited?.outcome === "checking" && {
           refresh: `${of.here}?${awaited.nextQuery}`,

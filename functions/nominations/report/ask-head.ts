@@ -76,7 +76,8 @@ export const askHead =
     }
     const { name: by, email } = viewer.person;
     const done = await keepPapers(world)(nomination, {
-      ...{ seen: form.get("seen") ?? "", actor: actorIn(seat) },
+      seen: form.get("seen") ?? "",
+      actor: actorIn(seat),
       confirmed: { by, email, at: world.clock.now() },
     });
     return done.outcome === "changed"
@@ -140,7 +141,9 @@ const askingMail = async (
   const personId = `head-${world.digester(email.toLowerCase()).slice(0, 16)}`;
   const mail = reportAsked(
     {
-      ...{ nomination, publicUrl: world.publicUrl, to: { id: personId, name, email } },
+      nomination,
+      publicUrl: world.publicUrl,
+      to: { id: personId, name, email },
       season: { name: season.name },
     },
     { by, unit: owner.name, occasion: String(shown) },
@@ -148,8 +151,13 @@ const askingMail = async (
   return {
     ...mail,
     link: {
-      ...{ purpose: "report", subjectId: nomination.id, occasion: nomination.version },
-      ...{ role: "officer", organisationId: nomination.ownerId, personId, email },
+      purpose: "report",
+      subjectId: nomination.id,
+      occasion: nomination.version,
+      role: "officer",
+      organisationId: nomination.ownerId,
+      personId,
+      email,
       expires: after(world.clock.now(), secondsToConfirm),
     },
   };
@@ -179,7 +187,11 @@ const showPapers = async (
   const known = nomination.head ?? items.find(({ head }) => head)?.head;
   return show(
     AskHeadPage({
-      ...{ frame, nomination, mayConfirm, errors, changed },
+      frame,
+      nomination,
+      mayConfirm,
+      errors,
+      changed,
       owner: facts.owner,
       missing: missingInReport(facts),
       unscored,
@@ -201,8 +213,18 @@ export const handler = page({
   ahead: ({ params: { id = "" } }) => nominations().find(id),
   run: given(
     {
-      ...{ clock, digester, drawLetter, files, inspector, links },
-      ...{ mailer, mode, nominations, publicUrl, random, registry },
+      clock,
+      digester,
+      drawLetter,
+      files,
+      inspector,
+      links,
+      mailer,
+      mode,
+      nominations,
+      publicUrl,
+      random,
+      registry,
     },
     askHead,
   ),

@@ -55,7 +55,8 @@ export const confirmReport =
       if (readConsent(form) === "missing") return showReport(world, frame, nomination, "unticked");
       const { name: by, email } = nomination.head;
       const done = await keepPapers(world)(nomination, {
-        ...{ seen: form.get("seen") ?? "", actor: { kind: "body", name: by } },
+        seen: form.get("seen") ?? "",
+        actor: { kind: "body", name: by },
         confirmed: { by, email, at: world.clock.now() },
       });
       if (done.outcome === "changed") return showReport(world, frame, done.nomination, "changed");
@@ -98,7 +99,10 @@ const showReport = async (
   const unticked = refusal === "unticked" && standing === "open";
   return show(
     ConfirmReportPage({
-      ...{ frame, standing, changed, papers: papersOf(facts) },
+      frame,
+      standing,
+      changed,
+      papers: papersOf(facts),
       consent: unticked ? "missing" : "asked",
       unit: facts.owner.name,
       by: nomination.head?.askedBy ?? "",
@@ -113,8 +117,18 @@ export const handler = page({
   for: "link",
   run: given(
     {
-      ...{ clock, digester, drawLetter, files, inspector, links },
-      ...{ mailer, mode, nominations, publicUrl, random, registry },
+      clock,
+      digester,
+      drawLetter,
+      files,
+      inspector,
+      links,
+      mailer,
+      mode,
+      nominations,
+      publicUrl,
+      random,
+      registry,
     },
     confirmReport,
   ),

@@ -11,8 +11,15 @@ import { openSlots, paperName, papersOf, textOf } from "./report-papers.rules.ts
 /** What it takes to draw papers and put them into a dossier. */
 export type KeepingPapers = Pick<
   World,
-  | ("clock" | "digester" | "drawLetter" | "files")
-  | ("inspector" | "mode" | "nominations" | "random" | "registry")
+  | "clock"
+  | "digester"
+  | "drawLetter"
+  | "files"
+  | "inspector"
+  | "mode"
+  | "nominations"
+  | "random"
+  | "registry"
 >;
 
 /** `changed`: the text is another one than was read. */
@@ -41,14 +48,17 @@ export const keepPapers =
       if (textOf(now, digester) !== seen || received.length === 0) return undefined;
       return {
         after: {
-          ...{ ...now, updatedAt: confirmed.at },
+          ...now,
+          updatedAt: confirmed.at,
           ...(now.head && { head: { ...now.head, answered: true } }),
         },
         files: received.flatMap((one) => one.files),
         events: [
           ...received.flatMap((one) => one.events),
           {
-            ...({ kind: "report-confirmed", at: confirmed.at, actor } as const),
+            kind: "report-confirmed" as const,
+            at: confirmed.at,
+            actor,
             facts: { head: `${confirmed.by}, ${confirmed.email}` },
           },
         ],
@@ -80,9 +90,19 @@ const drawnPapers = async (
     if (found.outcome === "refused") throw new Error(`${slot}: ${found.reason}`);
     const { type, mediaType, sha256, pages, size } = found;
     return {
-      ...{ id, nominationId: nomination.id, slot, name: paperName(slot), size },
-      ...{ state: "accepted", receivedAt: confirmed.at, removed: false, confirmed },
-      ...{ type, mediaType, sha256, pages },
+      id,
+      nominationId: nomination.id,
+      slot,
+      name: paperName(slot),
+      size,
+      state: "accepted",
+      receivedAt: confirmed.at,
+      removed: false,
+      confirmed,
+      type,
+      mediaType,
+      sha256,
+      pages,
       ...(await world.files.keep(nomination.id, id, bytes, mediaType)),
     };
   };

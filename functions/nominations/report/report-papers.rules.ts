@@ -62,12 +62,14 @@ export const achievementReport = (facts: SubmissionFacts): LetterPaper => {
   const parts: readonly LetterPart[] = [
     { heading: words.nominee, paragraphs: [nomineeLine(facts)] },
     ...answeredIn(outline, answers).map(({ question, text }) => ({
-      ...{ heading: question.heading, paragraphs: linesOf(text) },
+      heading: question.heading,
+      paragraphs: linesOf(text),
     })),
     ...(figures.length > 0
       ? [
           {
-            ...{ heading: words.figures, paragraphs: [] },
+            heading: words.figures,
+            paragraphs: [],
             table: { columns: words.columns(season.year), rows: figures },
           },
         ]
@@ -100,12 +102,15 @@ const ownPoints = (sheet: Nomination["scoreSheet"]): readonly LetterPart[] => {
   const most = lines.reduce((sum, { criterion }) => sum + criterion.most, 0);
   return [
     {
-      ...{ heading: words.points, paragraphs: [words.total(total, most)] },
+      heading: words.points,
+      paragraphs: [words.total(total, most)],
       table: {
         columns: [...words.pointColumns],
         rows: lines.map(({ criterion, self }) => [
-          ...[criterion.name, self.reached || "–"],
-          ...[String(criterion.most), String(self.points)],
+          criterion.name,
+          self.reached || "–",
+          String(criterion.most),
+          String(self.points),
         ]),
       },
     },
@@ -142,7 +147,11 @@ export const textOf = (
 ): string =>
   sha256(
     canonical([
-      ...[award, nominee.name, nominee.position ?? "", achievements, earlierAwards],
+      award,
+      nominee.name,
+      nominee.position ?? "",
+      achievements,
+      earlierAwards,
       ...(scoreSheet?.lines ?? []).map(({ criterion, self }) => [criterion, self]),
     ]),
   );
@@ -183,7 +192,9 @@ export const withoutPapers = (
   files: papers.map((file) => ({ ...file, removed: true })),
   events: [
     ...papers.map(({ id, slot, name }) => ({
-      ...({ kind: "file-removed", at, actor } as const),
+      kind: "file-removed" as const,
+      at,
+      actor,
       facts: { slot, name, file: id },
     })),
     ...changed.events,

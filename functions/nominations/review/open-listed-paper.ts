@@ -16,7 +16,7 @@ export const openListedPaper =
   (
     world: Pick<
       World,
-      ("clock" | "digester" | "files" | "links") | ("nominations" | "peopleLists" | "registry")
+      "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
     >,
   ) =>
   async ({ token, params, frame }: LinkVisit): Promise<Reply> => {

@@ -25,7 +25,7 @@ export const openReviewedFile =
   (
     world: Pick<
       World,
-      ("clock" | "digester" | "files" | "links") | ("nominations" | "peopleLists" | "registry")
+      "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
     >,
   ) =>
   async ({ token, params, frame }: LinkVisit): Promise<Reply> => {

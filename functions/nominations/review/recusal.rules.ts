@@ -62,7 +62,12 @@ export const isRecused = (
 
 /** What whoever writes a dossier does, for the own cooperative or for another. */
 const writing: readonly NominationEvent["kind"][] = [
-  ...(["drafted", "described", "scored", "file-removed", "submitted", "resubmitted"] as const),
+  "drafted",
+  "described",
+  "scored",
+  "file-removed",
+  "submitted",
+  "resubmitted",
   "file-moved",
 ];
 

@@ -84,7 +84,10 @@ export const reviewList =
     const rest = works.filter(({ nomination }) => !gone.has(nomination.id));
     return show(
       ReviewListPage({
-        ...{ frame, ticked: left, refused, score: score ?? "" },
+        frame,
+        ticked: left,
+        refused,
+        score: score ?? "",
         consent,
         matter: { ...matter, works: rest, answered: answered + gone.size },
       }),
@@ -161,8 +164,15 @@ export const handler = page({
   for: "link",
   run: given(
     {
-      ...{ clock, digester, executions, links, mailer },
-      ...{ nominations, peopleLists, publicUrl, registry },
+      clock,
+      digester,
+      executions,
+      links,
+      mailer,
+      nominations,
+      peopleLists,
+      publicUrl,
+      registry,
     },
     reviewList,
   ),

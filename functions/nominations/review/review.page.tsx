@@ -74,7 +74,7 @@ export const ReviewPage = ({
           <p>{words.frozen.refused.next}</p>
         </Notice>
       )}
-      <Recorded {...{ language, done, left }} />
+      <Recorded language={language} done={done} left={left} />
       <PageHead
         title={nomination.nominee.name}
         over={stageOf(stage.stage).title[language]}
@@ -88,10 +88,14 @@ export const ReviewPage = ({
       <Dossier frame={frame} matter={matter} />
       <Questions frame={frame} matter={matter} />
       <ConsultedOffices
-        {...{ language, consulted: matter.consulted, askAt: `${pathOf(frame)}/questions` }}
+        language={language}
+        consulted={matter.consulted}
+        askAt={`${pathOf(frame)}/questions`}
       />
       <PublicObjections
-        {...{ language, objections: matter.objections, published: nomination.published }}
+        language={language}
+        objections={matter.objections}
+        published={nomination.published}
       />
       <ReviewAnswers frame={frame} matter={matter} typed={typed} errors={fieldErrors} />
       <LinkList
@@ -179,7 +183,11 @@ const Dossier = ({ frame, matter }: Part) => {
       {pledge && (
         <>
           <h3>{pledgeWords[language].title}</h3>
-          <PledgeFacts {...{ language, pledge, lines: matter.nomination.scoreSheet?.lines }} />
+          <PledgeFacts
+            language={language}
+            pledge={pledge}
+            lines={matter.nomination.scoreSheet?.lines}
+          />
         </>
       )}
       {matter.nomination.scoreSheet && !takesScore(matter.stage.stage) && (

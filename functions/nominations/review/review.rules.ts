@@ -74,7 +74,9 @@ export const readReview = (
 ): ReadReview => {
   const parts = partsOf(award);
   const offered = new Set([
-    ...["nonce", "answer", "reason"],
+    "nonce",
+    "answer",
+    "reason",
     ...(takesScore(stage) ? scoreFields(sheet) : []),
     ...parts.flatMap((part) => [`fix-${part}`, `why-${part}`]),
   ]);

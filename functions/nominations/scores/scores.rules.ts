@@ -62,7 +62,8 @@ export const readSelf = (
     const kept =
       typeof points === "number" ? points : points === "most" ? known?.self.points : undefined;
     const self: OwnPoints = {
-      ...{ reached: text("reached"), evidence: text("evidence") },
+      reached: text("reached"),
+      evidence: text("evidence"),
       ...(kept !== undefined && { points: kept }),
     };
     const same = known && canonical(known.self) === canonical(self);

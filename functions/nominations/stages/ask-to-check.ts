@@ -36,8 +36,14 @@ export const askingToCheck =
       const facts = { nomination, to, publicUrl, season: { name: season?.name ?? seasonId } };
       const button = `${publicUrl}/scores/${linkPlace}`;
       const link: NewLink = {
-        ...{ purpose: "scores", subjectId: id, occasion: dossierVersion, expires: due },
-        ...{ role, organisationId, personId: to.id, email: to.email },
+        purpose: "scores",
+        subjectId: id,
+        occasion: dossierVersion,
+        expires: due,
+        role,
+        organisationId,
+        personId: to.id,
+        email: to.email,
         ...(dossierHash !== undefined && { dossierHash }),
       };
       return [

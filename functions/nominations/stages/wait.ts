@@ -65,7 +65,12 @@ const begun = (
   return {
     after: {
       ...nomination,
-      ...{ current, visit, holder, due, since: at, updatedAt: at },
+      current,
+      visit,
+      holder,
+      due,
+      since: at,
+      updatedAt: at,
       ...(clusterId !== undefined && { clusterId }),
       ...(published && { published }),
       ...(isBack ? { state: "returned" } : { state: "in-stage", returnReasons: [] }),
@@ -81,8 +86,15 @@ const begun = (
           },
         ],
     stage: {
-      ...{ nominationId: nomination.id, visit, kind, stage, holder, openedAt: at, due },
-      ...{ escalations: 0, version: 0 },
+      nominationId: nomination.id,
+      visit,
+      kind,
+      stage,
+      holder,
+      openedAt: at,
+      due,
+      escalations: 0,
+      version: 0,
       ...(recused.length > 0 && { recused }),
     },
   };

@@ -79,8 +79,13 @@ export const submission = (
 /** What the hash of a dossier version covers: whose, which, its text, and its files by digest. */
 type SealedContent = Pick<
   DossierVersion,
-  | ("nominationId" | "number" | "nomineeName" | "achievements" | "earlierAwards")
-  | ("written" | "scores")
+  | "nominationId"
+  | "number"
+  | "nomineeName"
+  | "achievements"
+  | "earlierAwards"
+  | "written"
+  | "scores"
 > &
   Partial<Pick<DossierVersion, "fileIds" | "ordered">> & {
     readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[];

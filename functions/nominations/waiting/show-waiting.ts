@@ -56,7 +56,11 @@ export const showWaiting =
     const done = query.get("after") ?? "";
     return show(
       WaitingPage({
-        ...{ frame, reviews, more, now: clock.now(), owners: names },
+        frame,
+        reviews,
+        more,
+        now: clock.now(),
+        owners: names,
         reader: [person?.name, ...new Set(bodies.map((id) => names.get(id)))]
           .filter((name) => name !== undefined)
           .join(", "),

@@ -37,7 +37,8 @@ export const answerObjections =
       { person: viewer.person, seat },
       Number(form.get("shown")),
       {
-        ...{ all: typed.all, finding },
+        all: typed.all,
+        finding,
         answer: typed.answer === "" ? answerWords.vi.vague : typed.answer,
       },
     );

@@ -14,7 +14,9 @@ export const objectionAnswered = (
   { number, name, email, text }: Objection,
   said: Readonly<Record<"answer" | "from" | "publicUrl", string>> & { readonly finding: Finding },
 ): Mail => ({
-  ...{ id: `objection-answered-${nomination.id}-${number}`, kind: "objection-answered", about: [] },
+  id: `objection-answered-${nomination.id}-${number}`,
+  kind: "objection-answered",
+  about: [],
   to: { personId: "objector", name, email },
   subject: `Trả lời ý kiến về ${nomination.nominee.name}`.slice(0, 200),
   ...letter([

@@ -92,7 +92,8 @@ const AnswerForm = ({ frame, open, first, typed, errors, back }: FormProps) => {
           label={words.finding}
           value={typed?.finding}
           options={findings.map((value) => ({
-            ...{ value, label: objectionWords[language].findings[value] },
+            value,
+            label: objectionWords[language].findings[value],
             hint: value === "vague" ? words.vagueHint : words.openHint,
           }))}
         />

@@ -48,9 +48,13 @@ export const writeAnswer =
         objections: answered.map((one) => ({ ...one, answeredAt: at })),
         events: answered.map(({ number, text }) => ({
           kind: "objection-answered",
-          ...{ at, actor: actorIn(seat) },
+          at,
+          actor: actorIn(seat),
           facts: {
-            ...{ to: String(number), finding, answer, from },
+            to: String(number),
+            finding,
+            answer,
+            from,
             ...(finding !== "vague" && { objection: text }),
           },
         })),

@@ -17,7 +17,10 @@ export const showNominees =
     ]);
     return show(
       NomineesPage({
-        ...{ frame, units, next, isFirst: cursor === undefined },
+        frame,
+        units,
+        next,
+        isFirst: cursor === undefined,
         seasons: seasons.filter((season) => season !== undefined),
         nominees: items.filter(({ state }) => state !== "closed"),
       }),

@@ -29,7 +29,11 @@ export const ObjectPage = ({ frame, nomination, unit, typed, errors = [] }: Prop
     message: said[error],
   }));
   const field = (name: keyof TypedObjection) => ({
-    ...{ language, name, label: words[name], value: typed[name], errors: mistakes },
+    language,
+    name,
+    label: words[name],
+    value: typed[name],
+    errors: mistakes,
   });
   const { nominee, award, published, updatedAt } = nomination;
   const until = longDate(dayOf(published?.until ?? updatedAt), language);

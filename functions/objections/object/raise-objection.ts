@@ -27,7 +27,8 @@ export const raiseObjection =
       const number = all.length + 1;
       const after = { ...before, objected: before.objected ?? at, updatedAt: at };
       await nominations.save({
-        ...{ before, after },
+        before,
+        after,
         objections: [{ nominationId, number, name, email, text, nominee: before.nominee.name, at }],
         events: [{ kind: "objected", at, actor: { kind: "body", name: someone }, facts: {} }],
       });

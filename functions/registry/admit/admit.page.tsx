@@ -46,7 +46,11 @@ export const AdmitPage = (props: Props) => {
   ];
   const day = (instant: string) => longDate(dayOf(instant), language);
   const field = (name: keyof AdmitForm) => ({
-    ...{ language, name, label: words[name], value: form[name], errors: mistakes },
+    language,
+    name,
+    label: words[name],
+    value: form[name],
+    errors: mistakes,
   });
   return (
     <Layout frame={frame} title={words.title}>

@@ -14,14 +14,19 @@ export type AdmitError = (typeof fields)[number] | "alliance";
 export const typedAdmit = (form: URLSearchParams): AdmitForm => {
   const text = (field: string) => Line.parse(form.get(field) ?? "");
   return {
-    ...{ name: text("name"), registrationNumber: text("registrationNumber") },
-    ...{ place: text("place"), reason: text("reason") },
+    name: text("name"),
+    registrationNumber: text("registrationNumber"),
+    place: text("place"),
+    reason: text("reason"),
   };
 };
 
 /** The form as it stands before anything is corrected. */
 export const formOfUnit = ({ name, registrationNumber, place }: Organisation): AdmitForm => ({
-  ...{ name, registrationNumber: registrationNumber ?? "", place: place ?? "", reason: "" },
+  name,
+  registrationNumber: registrationNumber ?? "",
+  place: place ?? "",
+  reason: "",
 });
 
 /** What keeps an answer from being taken. A refusal needs its reason alone, a confirmation all but that. */
@@ -46,7 +51,8 @@ export const correctedUnit = (
   { place: _place, registrationNumber: _number, ...unit }: Organisation,
   { name, registrationNumber, place }: AdmitForm,
 ): Organisation => ({
-  ...{ ...unit, name },
+  ...unit,
+  name,
   ...(place !== "" && { place }),
   ...(registrationNumber !== "" && { registrationNumber }),
 });

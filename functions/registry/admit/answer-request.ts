@@ -103,7 +103,8 @@ const answered = (
   at: string,
 ) => {
   const next = {
-    ...{ ...joining, version: joining.version + 1 },
+    ...joining,
+    version: joining.version + 1,
     answer: { ...answer, by: { personId, name }, at },
   };
   return { unit: { ...unit, joining: next }, joining: next, asker };
@@ -137,7 +138,9 @@ const confirm = async (
   const known = { ...done, unit: twin ?? done.unit };
   const seat = { role: "officer", organisationId: known.unit.id } as const;
   const role: PersonRole = {
-    ...{ ...seat, personId: asker.id, from: dayOf(at) },
+    ...seat,
+    personId: asker.id,
+    from: dayOf(at),
     givenBy: [keeper.person.id],
   };
   // In a new unit whoever asked is the officer already.
@@ -151,10 +154,16 @@ const confirm = async (
   await world.registry.keep(
     { roles: isNew ? [role] : [] },
     {
-      ...{ kind: twin ? "appointed" : "added", actor: actorIn(keeper.seat), answered: done.unit },
+      kind: twin ? "appointed" : "added",
+      actor: actorIn(keeper.seat),
+      answered: done.unit,
       facts: {
-        ...{ name, organisation: id, role: seat.role },
-        ...{ to: asker.id, toName: asker.name, email: asker.email },
+        name,
+        organisation: id,
+        role: seat.role,
+        to: asker.id,
+        toName: asker.name,
+        email: asker.email,
       },
       mails,
     },

@@ -93,8 +93,11 @@ const correctionIn = (
   proposal: SeatProposal,
   was: NonNullable<SeatProposal["corrects"]>,
 ): Correction => ({
-  ...{ was, now: nextOf(proposal), reason: proposal.reason },
-  ...{ by: proposal.by.name, occasion: proposal.id.slice(2) },
+  was,
+  now: nextOf(proposal),
+  reason: proposal.reason,
+  by: proposal.by.name,
+  occasion: proposal.id.slice(2),
 });
 
 /** Writes an answer by which nothing in the registry changes. */
@@ -109,7 +112,9 @@ export const recordAnswer = (
   seatChanges.save(
     proposal,
     {
-      ...{ kind, at: proposal.answer?.at ?? proposal.at, actor: actorIn(link) },
+      kind,
+      at: proposal.answer?.at ?? proposal.at,
+      actor: actorIn(link),
       facts: {
         ...(namedInLog(proposal) ?? seatFacts(proposal.seat, from, nextOf(proposal))),
         proposal: proposal.id,

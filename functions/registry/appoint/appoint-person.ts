@@ -62,7 +62,8 @@ export const appointPerson =
     const today = dayOf(world.clock.now());
     const next = await knownPerson(world)(read);
     const unfit = unfitFor(next, read.name, await world.registry.seatsOf(next.id, today), {
-      ...{ organisation, roles: read.roles },
+      organisation,
+      roles: read.roles,
     });
     if (unfit) return refuse([], unfit);
     const wanted = await rolesLeft(world, organisation, read.roles, next, today);
@@ -72,19 +73,23 @@ export const appointPerson =
     let proposed: string | undefined;
     for (const role of toAsk) {
       const asked = await proposeChange(world)({
-        ...{ by: { person: viewer.person, seat: by }, next, reason, signsAs: undefined },
-        ...{ seat: { role, organisationId: organisation.id }, shown: today },
+        by: { person: viewer.person, seat: by },
+        next,
+        reason,
+        signsAs: undefined,
+        seat: { role, organisationId: organisation.id },
+        shown: today,
       });
       if (asked.outcome === "nobody") return refuse([{ field: "email", problem: "nobody" }]);
       proposed = asked.proposal.id;
     }
     await giveRoles(world)({
-      ...{
-        organisationId: organisation.id,
-        roles: wanted.filter((role) => !toAsk.includes(role)),
-        next,
-      },
-      ...{ actor: actorIn(by), givenBy: [viewer.person.id], reason },
+      organisationId: organisation.id,
+      roles: wanted.filter((role) => !toAsk.includes(role)),
+      next,
+      actor: actorIn(by),
+      givenBy: [viewer.person.id],
+      reason,
     });
     await askNewcomer(world)(organisation.id, read.roles, next);
     if (proposed !== undefined) return seeOther(`/registry?proposed=${proposed}#proposals`);
@@ -117,8 +122,16 @@ export const handler = page({
   for: "signed-in",
   run: given(
     {
-      ...{ clock, decisions, digester, mailer, mailRecords, nominations },
-      ...{ publicUrl, registry, seatChanges, sessions },
+      clock,
+      decisions,
+      digester,
+      mailer,
+      mailRecords,
+      nominations,
+      publicUrl,
+      registry,
+      seatChanges,
+      sessions,
     },
     appointPerson,
   ),

@@ -42,7 +42,9 @@ export const rolesAt = (
 export const typedAppoint = (form: URLSearchParams): AppointForm => {
   const text = (field: Field) => form.get(field) ?? "";
   return {
-    ...{ name: text("name"), email: text("email"), reason: text("reason") },
+    name: text("name"),
+    email: text("email"),
+    reason: text("reason"),
     roles: form.getAll("role"),
   };
 };

@@ -66,7 +66,8 @@ export const readCluster = (typed: ClusterForm, around: Around): ReadCluster => 
     ...(taken.length > 0
       ? [
           {
-            ...({ field: "members", problem: "elsewhere" } as const),
+            field: "members" as const,
+            problem: "elsewhere" as const,
             names: taken.map((one) => one.name),
           },
         ]

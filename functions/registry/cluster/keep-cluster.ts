@@ -72,7 +72,9 @@ const hasVoted = async (
 };
 
 const factsOf = ({ name, year, members, leader, deputy }: Cluster) => ({
-  ...{ name: `${name}, ${year}`, members: members.join(" "), leader },
+  name: `${name}, ${year}`,
+  members: members.join(" "),
+  leader,
   ...(deputy !== undefined && { deputy }),
 });
 

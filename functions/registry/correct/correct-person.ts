@@ -62,7 +62,10 @@ export const correctPerson =
       guardedSeat(world, viewer, person, seats),
     ]);
     const shown = {
-      ...{ frame, seats, name: person.name, voices: guarded?.voices ?? [] },
+      frame,
+      seats,
+      name: person.name,
+      voices: guarded?.voices ?? [],
       values: { was: form.get("was") ?? person.email, shown: form.get("shown") ?? String(version) },
     };
     // The first administrator is called by the address until there is a name.
@@ -84,8 +87,13 @@ export const correctPerson =
     const isSame = now.name === person.name && now.email === person.email;
     if (guarded && !isSame) {
       const proposed = await proposeChange(world)({
-        ...{ by: { person: viewer.person, seat: by }, seat: guarded.seat, leaving: person },
-        ...{ next: now, signsAs: undefined, reason, shown: shown.values.shown },
+        by: { person: viewer.person, seat: by },
+        seat: guarded.seat,
+        leaving: person,
+        next: now,
+        signsAs: undefined,
+        reason,
+        shown: shown.values.shown,
         corrects: { name: person.name, email: person.email },
       });
       return proposed.outcome === "proposed"
@@ -96,8 +104,11 @@ export const correctPerson =
     if (isOwn && now.email !== person.email) return refuse([{ field: "email", problem: "own" }]);
     const named = [now, shown.values.was, reason, shown.values.shown];
     const correction = {
-      ...{ was: isSame ? { ...person, email: shown.values.was } : person, now, reason },
-      ...{ by: viewer.person.name, occasion: world.digester(JSON.stringify(named)).slice(0, 16) },
+      was: isSame ? { ...person, email: shown.values.was } : person,
+      now,
+      reason,
+      by: viewer.person.name,
+      occasion: world.digester(JSON.stringify(named)).slice(0, 16),
     };
     // The same form, sent before, only has the rest done.
     if (!isSame) {

@@ -27,8 +27,12 @@ export const CorrectPage = ({ frame, name, seats, form, values, voices, errors =
   const mistakes = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
   const roles = seats.map(({ role }) => registryWords[language].roleNames[role]);
   const field = (of: "email" | "name" | "reason") => ({
-    ...{ language, name: of, label: words[of], hint: words[`${of}Hint`] },
-    ...{ value: form[of], errors: mistakes },
+    language,
+    name: of,
+    label: words[of],
+    hint: words[`${of}Hint`],
+    value: form[of],
+    errors: mistakes,
   });
   return (
     <Layout frame={frame} title={words.title}>

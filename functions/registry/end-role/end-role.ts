@@ -56,7 +56,11 @@ export const endRole =
     const back = administrator ? "/registry" : `/registry/organisations/${organisationId}`;
     const done = seeOther(`${back}?said=ended`);
     const shown = {
-      ...{ frame, seat, organisation: body.name, back, mayHandOver: administrator !== undefined },
+      frame,
+      seat,
+      organisation: body.name,
+      back,
+      mayHandOver: administrator !== undefined,
       holders: holders.map((one) => one.person),
       form: { ...typed, until: method === "GET" ? today : typed.until },
       lacking: lackingAfter(role, atBody),
@@ -93,8 +97,14 @@ export const endRole =
       return done;
     }
     const proposed = await proposeChange(world)({
-      ...{ by: { person, seat: by }, seat, leaving: from.person, next: from.person },
-      ...{ signsAs: undefined, reason, shown: shown.shown, ends: until },
+      by: { person, seat: by },
+      seat,
+      leaving: from.person,
+      next: from.person,
+      signsAs: undefined,
+      reason,
+      shown: shown.shown,
+      ends: until,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)

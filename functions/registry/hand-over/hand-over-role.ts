@@ -67,7 +67,10 @@ export const handOverRole =
     const people = holders.map(({ person }) => person);
     const by = { person: viewer.person, seat: administrator };
     const facts = {
-      ...{ frame, seat, organisation: body.name, holders: people },
+      frame,
+      seat,
+      organisation: body.name,
+      holders: people,
       ...(second && deciding),
     };
     if (method === "GET" || people.length === 0) return show(HandOverPage(facts));

@@ -88,7 +88,10 @@ export const heldNext = (
   next: Pick<PersonRole, "personId" | "signsAs" | "givenBy">,
   from: LocalDate,
 ): PersonRole => ({
-  ...{ role, organisationId, from, personId: next.personId },
+  role,
+  organisationId,
+  from,
+  personId: next.personId,
   ...(next.signsAs !== undefined && { signsAs: next.signsAs }),
   ...(next.givenBy !== undefined && { givenBy: next.givenBy }),
 });

@@ -85,8 +85,12 @@ const askedBefore = async (
 };
 
 const formOf = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
-  ...{ unit: name, registrationNumber: registrationNumber ?? "", province, place: place ?? "" },
-  ...{ position: joining?.position ?? "", phone: joining?.phone ?? "" },
+  unit: name,
+  registrationNumber: registrationNumber ?? "",
+  province,
+  place: place ?? "",
+  position: joining?.position ?? "",
+  phone: joining?.phone ?? "",
 });
 
 export const handler = page({

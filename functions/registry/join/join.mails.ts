@@ -15,6 +15,8 @@ export const joinCode = (
   { publicUrl, expires }: { readonly publicUrl: string; readonly expires: Instant },
 ): Mail =>
   proofMail(`join-${id}`, email, {
-    ...{ kind: "join-code", ...words, expires },
+    kind: "join-code",
+    ...words,
+    expires,
     url: `${publicUrl}/join/code`,
   });

@@ -25,7 +25,11 @@ export const JoinPage = ({ frame, provinces, typed, errors = [] }: Props) => {
   const said = { ...proofWords[language].errors, ...words.errors };
   const mistakes = errors.map((error) => ({ field: placeOf(error), message: said[error] }));
   const field = (name: keyof JoinForm) => ({
-    ...{ language, name, label: words[name], value: typed[name], errors: mistakes },
+    language,
+    name,
+    label: words[name],
+    value: typed[name],
+    errors: mistakes,
   });
   return (
     <Layout frame={frame} title={words.title}>

@@ -10,8 +10,14 @@ export const joinPlaces = { form: "/join", code: "/join/code" } as const;
 export const mostRequests = 30;
 
 const fields = [
-  ...(["unit", "registrationNumber", "province", "place"] as const),
-  ...(["name", "position", "email", "phone"] as const),
+  "unit",
+  "registrationNumber",
+  "province",
+  "place",
+  "name",
+  "position",
+  "email",
+  "phone",
 ] as const;
 type Field = (typeof fields)[number];
 

@@ -73,9 +73,15 @@ const request = async (world: Joining, person: Person, asked: JoinRequest): Prom
   const before = own.find((unit) => !isListed(unit));
   const unit: Organisation = {
     id: before?.id ?? `o-${digester(JSON.stringify([person.id, at])).slice(0, 16)}`,
-    ...{ ...facts, from: before?.from ?? today, predecessors: [], sample: false },
+    ...facts,
+    from: before?.from ?? today,
+    predecessors: [],
+    sample: false,
     joining: {
-      ...{ personId: person.id, position: asked.position, unit: asked.unit, at },
+      personId: person.id,
+      position: asked.position,
+      unit: asked.unit,
+      at,
       ...(asked.phone !== "" && { phone: asked.phone }),
       ...(twin && { twin: twin.id }),
       due: dueAfter(at, seatRules.workingDaysToConfirm),
@@ -90,7 +96,8 @@ const request = async (world: Joining, person: Person, asked: JoinRequest): Prom
   const mails = await askKeepers(world)(unit, person, "1");
   try {
     await registry.join(unit, {
-      ...{ people: [person], mails },
+      people: [person],
+      mails,
       roles: before ? [] : [{ ...seat, from: today }],
     });
   } catch (error) {
@@ -103,7 +110,9 @@ const request = async (world: Joining, person: Person, asked: JoinRequest): Prom
 };
 
 const factsOf = ({ unit, registrationNumber, province, place }: JoinRequest) => ({
-  ...{ kind: kindOf(unit), name: unit, province },
+  kind: kindOf(unit),
+  name: unit,
+  province,
   ...(place !== "" && { place }),
   ...(registrationNumber !== "" && { registrationNumber }),
 });

@@ -24,7 +24,9 @@ export const firstAdministrator = (
     occasion,
   }: { readonly publicUrl: string; readonly expires: Instant; readonly occasion: string },
 ): Mail => ({
-  ...{ id: `first-administrator-${occasion}`, kind: "first-administrator", about: [] },
+  id: `first-administrator-${occasion}`,
+  kind: "first-administrator",
+  about: [],
   subject: words.subject,
   to: { personId: to.id, name: to.name, email: to.email },
   ...letter([

@@ -51,7 +51,10 @@ export const mergeAlliances =
     const fill = (errors: readonly MergeError[], status?: number) =>
       show(
         MergePage({
-          ...{ frame, alliances: mayMerge(alliances, today), form: typed, errors },
+          frame,
+          alliances: mayMerge(alliances, today),
+          form: typed,
+          errors,
           planned: alliances.filter((one) => isToCome(one, today)),
         }),
         status,
@@ -60,7 +63,8 @@ export const mergeAlliances =
     if (method === "GET" || step === "edit") return fill([]);
 
     const read = readMerge(typed, {
-      ...{ alliances, today },
+      alliances,
+      today,
       lastRecord: await recordBefore(world, typed, today),
     });
     if (read.outcome === "incomplete") return fill(read.errors, 422);
@@ -83,8 +87,14 @@ export const mergeAlliances =
     }
     const { person } = viewer;
     const proposed = await proposeChange(world)({
-      ...{ by: { person, seat: administrator }, seat: administrator, leaving: person },
-      ...{ next: person, signsAs: undefined, reason, shown: form.get("shown") ?? "", merges },
+      by: { person, seat: administrator },
+      seat: administrator,
+      leaving: person,
+      next: person,
+      signsAs: undefined,
+      reason,
+      shown: form.get("shown") ?? "",
+      merges,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)

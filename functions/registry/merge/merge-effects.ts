@@ -39,14 +39,18 @@ export const mergeEffects =
       cooperatives: units.reduce((sum, count) => sum + count - 1, 0),
       nominations,
       seats: movedSeats(held, [], heir.id, heir.from).map(({ from, to }) => ({
-        ...{ role: from.role, organisation: nameOf(from.organisationId) },
-        ...{ holder: personOf(from.personId), next: personOf(to.personId) },
+        role: from.role,
+        organisation: nameOf(from.organisationId),
+        holder: personOf(from.personId),
+        next: personOf(to.personId),
         goesOn: from.personId === to.personId,
       })),
       clusters: clusters
         .filter(({ members }) => members.some(isOld))
         .map(({ name, year, members, leader, deputy = "" }) => ({
-          ...{ name, year, members: members.filter(isOld).map(nameOf) },
+          name,
+          year,
+          members: members.filter(isOld).map(nameOf),
           leads: isOld(leader) || isOld(deputy),
         })),
       sessions: voting.map(({ title, closesAt }) => ({ title, closesAt })),

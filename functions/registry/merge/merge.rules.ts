@@ -75,7 +75,11 @@ export const readMerge = (typed: MergeForm, around: Around): ReadMerge => {
     reason,
     heir: {
       id: slugOf(`lien minh htx ${province} ${from}`),
-      ...{ kind: "provincial-alliance", name, province, from, sample: false },
+      kind: "provincial-alliance",
+      name,
+      province,
+      from,
+      sample: false,
       // The first one's voter votes for all of them.
       predecessors: [typed.lead, ...ids],
     },

@@ -62,8 +62,14 @@ export const undoMerger =
     }
     const { person } = viewer;
     const proposed = await proposeChange(world)({
-      ...{ by: { person, seat: administrator }, seat: administrator, leaving: person },
-      ...{ next: person, signsAs: undefined, reason, shown: shown.shown, merges },
+      by: { person, seat: administrator },
+      seat: administrator,
+      leaving: person,
+      next: person,
+      signsAs: undefined,
+      reason,
+      shown: shown.shown,
+      merges,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)

@@ -19,8 +19,14 @@ export const renamed = (
 };
 
 const fields = [
-  ...(["kind", "name", "registrationNumber", "province"] as const),
-  ...(["place", "until", "heir", "reason"] as const),
+  "kind",
+  "name",
+  "registrationNumber",
+  "province",
+  "place",
+  "until",
+  "heir",
+  "reason",
 ] as const;
 type Field = (typeof fields)[number];
 
@@ -48,9 +54,14 @@ type ReadOrganisation =
 export const typedOrganisation = (form: URLSearchParams): OrganisationForm => {
   const text = (field: Field) => form.get(field) ?? "";
   return {
-    ...{ kind: text("kind"), name: text("name"), registrationNumber: text("registrationNumber") },
-    ...{ province: text("province"), place: text("place") },
-    ...{ until: text("until"), heir: text("heir"), reason: text("reason") },
+    kind: text("kind"),
+    name: text("name"),
+    registrationNumber: text("registrationNumber"),
+    province: text("province"),
+    place: text("place"),
+    until: text("until"),
+    heir: text("heir"),
+    reason: text("reason"),
   };
 };
 
@@ -78,7 +89,10 @@ export const readOrganisation = (
   const kind = known?.kind ?? keptKinds.find((one) => one === typed.kind);
   const province = known?.province ?? provinces.find((one) => one === typed.province);
   const [name, place, reason, registrationNumber = ""] = [
-    ...[typed.name, typed.place, typed.reason, typed.registrationNumber],
+    typed.name,
+    typed.place,
+    typed.reason,
+    typed.registrationNumber,
   ].map((text) => Line.parse(text));
   const { data: until } = LocalDate.safeParse(typed.until);
   const ends = known !== undefined && typed.until.trim() !== "";
@@ -97,7 +111,11 @@ export const readOrganisation = (
   return {
     outcome: "complete",
     facts: {
-      ...{ kind, name, province, ...(place && { place }), ...(ends && { until }) },
+      kind,
+      name,
+      province,
+      ...(place && { place }),
+      ...(ends && { until }),
       ...(registrationNumber !== "" && { registrationNumber }),
     },
     reason: reason ?? "",

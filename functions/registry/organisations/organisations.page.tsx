@@ -39,8 +39,16 @@ export const mostShown = 100;
 
 /** The cooperatives of one province, found by name. */
 export const OrganisationsPage = (props: Props) => {
-  const { frame, provinces, province, search, found, next, later = false } = props;
-  const { all = found.length } = props;
+  const {
+    frame,
+    provinces,
+    province,
+    search,
+    found,
+    next,
+    later = false,
+    all = found.length,
+  } = props;
   const { language } = frame;
   const list = `/registry/organisations?${new URLSearchParams({ province }).toString()}`;
   const words = organisationWords[language];

@@ -131,8 +131,14 @@ const askForRemoval = async (
   const role = seats.find((seat) => decides(seat.role)) ?? seats[0];
   if (!role) return refuse("nobody");
   const asked = await proposeChange(world)({
-    ...{ by: { person, seat: role }, seat: role, leaving: person, next: person, reason },
-    ...{ signsAs: undefined, shown: challenge, removes: "passkeys" },
+    by: { person, seat: role },
+    seat: role,
+    leaving: person,
+    next: person,
+    reason,
+    signsAs: undefined,
+    shown: challenge,
+    removes: "passkeys",
   });
   return asked.outcome === "nobody" ? refuse("nobody") : seeOther("/passkeys?said=asked");
 };

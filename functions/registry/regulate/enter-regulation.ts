@@ -60,10 +60,14 @@ export const enterRegulation =
     if (step !== "propose") return show(await rehearsed(false));
     const { person } = viewer;
     const proposed = await proposeChange(world)({
-      ...{ by: { person, seat }, next: person, signsAs: undefined, shown: form.get("shown") ?? "" },
+      by: { person, seat },
+      next: person,
+      signsAs: undefined,
+      shown: form.get("shown") ?? "",
       // Whoever may enter one may agree to another's.
       seat: { role: "desk", organisationId: nationalAllianceId },
-      ...{ reason: regulation.note, regulates: regulation },
+      reason: regulation.note,
+      regulates: regulation,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)

@@ -36,7 +36,11 @@ export const RegulationPage = ({ frame, today, standing, clusters, form, errors 
   }));
   const shared = { language, errors: mistakes };
   const text = (name: "number" | "issuer" | "from" | "note") => ({
-    ...{ ...shared, name, label: words[name], hint: words[`${name}Hint`], value: form[name] },
+    ...shared,
+    name,
+    label: words[name],
+    hint: words[`${name}Hint`],
+    value: form[name],
   });
   return (
     <Layout frame={frame} title={words.title}>

@@ -33,8 +33,12 @@ export const readScale = (rows: readonly TableRow[]): ReadScale => {
     ?.map(({ cell, at }) => {
       const of = (column: ScaleColumn) => unguarded(Line.parse(String(cell(column) ?? "")));
       return {
-        ...{ name: of("name"), unit: of("unit"), target: of("target") },
-        ...{ source: of("source"), most: of("most"), at },
+        name: of("name"),
+        unit: of("unit"),
+        target: of("target"),
+        source: of("source"),
+        most: of("most"),
+        at,
       };
     })
     .filter((row) => scaleColumns.some((column) => row[column] !== "") && !isTotal(row));
@@ -44,7 +48,9 @@ export const readScale = (rows: readonly TableRow[]): ReadScale => {
   const ids = filled.map(({ name }) => slugOf(name));
   const wrong = filled.flatMap((row, index): WrongCell[] => {
     const is = (column: ScaleColumn, problem: WrongCell["problem"]) => ({
-      ...{ cell: row.at(column), found: row[column], problem },
+      cell: row.at(column),
+      found: row[column],
+      problem,
     });
     const id = ids[index] ?? "";
     return [
@@ -64,7 +70,11 @@ export const readScale = (rows: readonly TableRow[]): ReadScale => {
   return {
     outcome: "read",
     criteria: filled.map(({ name, unit, target, source, most }, index) => ({
-      ...{ id: ids[index] ?? "", name, unit, source, most: Number(most) },
+      id: ids[index] ?? "",
+      name,
+      unit,
+      source,
+      most: Number(most),
       ...(target !== "" && { target }),
     })),
   };

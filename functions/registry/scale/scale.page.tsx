@@ -97,7 +97,11 @@ const Criteria = (props: {
         { key: "most", title: words.columns.most, numeric: true },
       ]}
       rows={props.criteria.map(({ name, unit, target = "–", source, most }) => ({
-        ...{ name, unit, target, source, most },
+        name,
+        unit,
+        target,
+        source,
+        most,
       }))}
       total={{ name: words.total, unit: "", target: "", source: "", most: scoreRules.whole }}
     />

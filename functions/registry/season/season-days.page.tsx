@@ -21,7 +21,10 @@ export const SeasonDaysPage = ({ frame, season, begun, form, errors = [] }: Prop
   const said = { ...words.errors, ...words.days.errors };
   const mistakes = errors.map(({ field, problem }) => ({ field, message: said[problem] }));
   const field = (name: keyof DaysForm) => ({
-    ...{ language, name, errors: mistakes, value: form[name] },
+    language,
+    name,
+    errors: mistakes,
+    value: form[name],
   });
   return (
     <Layout frame={frame} title={words.days.title}>

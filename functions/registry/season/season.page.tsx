@@ -28,7 +28,10 @@ export const SeasonPage = ({ frame, campaigns, like, form, errors = [] }: Props)
   const said = { ...campaignWords[language].errors, ...words.errors };
   const mistakes = errors.map(({ field, problem }) => ({ field, message: said[problem] }));
   const field = (name: "closes" | "flags" | "kind" | "name" | "opens" | "year") => ({
-    ...{ language, name, label: words[name], errors: mistakes },
+    language,
+    name,
+    label: words[name],
+    errors: mistakes,
     value: form[name],
   });
   return (
@@ -56,7 +59,7 @@ export const SeasonPage = ({ frame, campaigns, like, form, errors = [] }: Props)
         <TextField {...field("year")} width="short" inputmode="numeric" maxlength={4} />
         <TextField {...field("opens")} type="date" width="medium" />
         <TextField {...field("closes")} type="date" width="medium" />
-        <ChooseCampaign {...{ language, campaigns, form, mistakes }} />
+        <ChooseCampaign language={language} campaigns={campaigns} form={form} mistakes={mistakes} />
         <CheckboxGroup
           language={language}
           name="awards"
@@ -69,7 +72,7 @@ export const SeasonPage = ({ frame, campaigns, like, form, errors = [] }: Props)
           }))}
         />
         <TextField {...field("flags")} width="short" inputmode="numeric" maxlength={2} />
-        <PublishedField {...{ language, errors: mistakes, value: form.published }} />
+        <PublishedField language={language} errors={mistakes} value={form.published} />
         <p>{words.then}</p>
       </ConfirmStep>
     </Layout>

@@ -35,9 +35,13 @@ type ReadSeason =
 export const typedSeason = (form: URLSearchParams): SeasonForm => {
   const text = (field: Typed) => form.get(field) ?? "";
   return {
-    ...{ kind: text("kind"), name: text("name"), year: text("year"), flags: text("flags") },
+    kind: text("kind"),
+    name: text("name"),
+    year: text("year"),
+    flags: text("flags"),
     published: text("published"),
-    ...{ opens: text("opens"), closes: text("closes") },
+    opens: text("opens"),
+    closes: text("closes"),
     ...typedCampaign(form),
     awards: form.getAll("awards"),
   };
@@ -53,10 +57,18 @@ export const firstSeason = (today: LocalDate, usual: UsualNames): SeasonForm => 
   const year = today.slice(0, 4);
   const closes = new Date(Date.parse(today) + daysOfFirst * 86_400_000).toISOString().slice(0, 10);
   return {
-    ...{ kind: "annual", name: usual.name(year), year, opens: today, closes },
-    ...{ ...campaignForm(), campaignName: usual.campaignName(year) },
-    ...{ campaignFrom: `${year}-01-01`, campaignUntil: closes },
-    ...{ flags: "3", published: "10", awards: awardCodes },
+    kind: "annual",
+    name: usual.name(year),
+    year,
+    opens: today,
+    closes,
+    ...campaignForm(),
+    campaignName: usual.campaignName(year),
+    campaignFrom: `${year}-01-01`,
+    campaignUntil: closes,
+    flags: "3",
+    published: "10",
+    awards: awardCodes,
   };
 };
 
@@ -68,8 +80,11 @@ export const seasonLike = (before: Season, campaigns: readonly Campaign[]): Seas
   const ended = campaign && !inForce(campaign, closes) ? campaign : undefined;
   const renamed = (name: string) => name.replaceAll(String(before.year), String(year));
   return {
-    ...{ kind: before.kind, name: renamed(before.name), year: String(year) },
-    ...{ opens: yearLater(before.opens), closes },
+    kind: before.kind,
+    name: renamed(before.name),
+    year: String(year),
+    opens: yearLater(before.opens),
+    closes,
     ...campaignForm(ended ? "new" : before.campaignId),
     ...(ended && {
       // A name without a year would be that of the campaign that has ended.
@@ -77,7 +92,8 @@ export const seasonLike = (before: Season, campaigns: readonly Campaign[]): Seas
       campaignFrom: yearLater(ended.from),
       campaignUntil: closes,
     }),
-    ...{ flags: String(before.flagsPerCluster), awards: before.awards },
+    flags: String(before.flagsPerCluster),
+    awards: before.awards,
     published: String(before.daysPublished ?? ""),
   };
 };
@@ -120,8 +136,14 @@ export const readSeason = (typed: SeasonForm, campaigns: readonly Campaign[]): R
     return { outcome: "incomplete", errors };
   const days = { opens, closes };
   const season: Season = {
-    ...{ id: slugOf(name), name, kind, year, campaignId: campaign.id, ...days },
-    ...{ awards: chosen, flagsPerCluster: flags },
+    id: slugOf(name),
+    name,
+    kind,
+    year,
+    campaignId: campaign.id,
+    ...days,
+    awards: chosen,
+    flagsPerCluster: flags,
     ...published,
   };
   return { outcome: "complete", season, campaign };

@@ -26,8 +26,10 @@ export const setSeasonDays =
     if (method === "GET")
       return show(SeasonDaysPage({ ...shown, form: { opens, closes, published, reason: "" } }));
     const typed = {
-      ...{ opens: form.get("opens") ?? "", closes: form.get("closes") ?? "" },
-      ...{ published: form.get("published") ?? "", reason: form.get("reason") ?? "" },
+      opens: form.get("opens") ?? "",
+      closes: form.get("closes") ?? "",
+      published: form.get("published") ?? "",
+      reason: form.get("reason") ?? "",
     };
     const read = readDays(before, typed, today);
     if (read.outcome === "incomplete")
@@ -37,8 +39,11 @@ export const setSeasonDays =
     if (canonical(season) !== canonical(before)) {
       const campaigns = asLongAs(season, await registry.campaign(season.campaignId));
       const facts = {
-        ...{ name: season.name, season: season.id, reason },
-        ...{ opens: season.opens, closes: season.closes },
+        name: season.name,
+        season: season.id,
+        reason,
+        opens: season.opens,
+        closes: season.closes,
       };
       await registry.keep(
         { seasons: [season], campaigns: [...campaigns] },

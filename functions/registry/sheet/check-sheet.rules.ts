@@ -63,7 +63,9 @@ export const checkSheet = (rows: readonly SheetRow[], known: KnownRegistry) => {
 export const countChanges = (changes: readonly RowChange[]): SheetCounts => {
   const count = (is: RowChange["is"]) => changes.filter((change) => change.is === is).length;
   return {
-    ...{ added: count("added"), corrected: count("corrected"), ended: count("ended") },
+    added: count("added"),
+    corrected: count("corrected"),
+    ended: count("ended"),
     unchanged: count("unchanged"),
     officers: changes.reduce((sum, { officers }) => sum + officers.length, 0),
   };
@@ -137,7 +139,8 @@ const checkRow = (row: SheetRow, checking: Checking, refuse: Refuse): RowChange 
 
   // Where one is wrong, the rest of the row is looked at all the same.
   const facts = {
-    ...{ name, kind: before?.kind ?? kind ?? "cooperative" },
+    name,
+    kind: before?.kind ?? kind ?? "cooperative",
     province: before?.province ?? province ?? row.province,
   };
   const registrationNumber = row.number === "" ? before?.registrationNumber : row.number;
@@ -148,7 +151,9 @@ const checkRow = (row: SheetRow, checking: Checking, refuse: Refuse): RowChange 
   const number = registrationNumber ?? same?.registrationNumber;
   const organisation: Organisation = {
     ...(same ?? { from: today, predecessors: [], sample: false }),
-    ...{ id: same?.id ?? known.unitId(), ...facts, ...(same && renamed(same, name)) },
+    id: same?.id ?? known.unitId(),
+    ...facts,
+    ...(same && renamed(same, name)),
     ...(number !== undefined && { registrationNumber: number }),
     ...(place !== undefined && { place }),
     ...(until !== undefined && { until }),
@@ -190,8 +195,10 @@ const checkTwins = (
       ? []
       : [
           {
-            ...{ by: "number" as const, key: numberIn(one.province, number) },
-            ...{ seen: numbersSeen, known: byNumber },
+            by: "number" as const,
+            key: numberIn(one.province, number),
+            seen: numbersSeen,
+            known: byNumber,
           },
         ]),
   ];

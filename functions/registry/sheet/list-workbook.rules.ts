@@ -21,7 +21,9 @@ export const listWorkbook = (units: readonly Unit[], provinces: readonly string[
   return {
     sheets: [
       {
-        ...{ name: sheetTexts.list, notes: [], columns },
+        name: sheetTexts.list,
+        notes: [],
+        columns,
         rows: units
           .filter(({ organisation }) => isKept(organisation))
           .toSorted((one, two) => collator.compare(nameOf(one), nameOf(two)))
@@ -29,16 +31,27 @@ export const listWorkbook = (units: readonly Unit[], provinces: readonly string[
         choices: [choice("kind", "A", kept.length), choice("province", "B", provinces.length)],
       },
       {
-        ...{ name: sheetTexts.guide, notes: sheetTexts.notes, columns },
+        name: sheetTexts.guide,
+        notes: sheetTexts.notes,
+        columns,
         rows: [
           [
-            ...["", kinds.cooperative, example.name, example.number, provinces[0] ?? ""],
-            ...[example.place, "", example.officers, example.emails],
+            "",
+            kinds.cooperative,
+            example.name,
+            example.number,
+            provinces[0] ?? "",
+            example.place,
+            "",
+            example.officers,
+            example.emails,
           ],
         ],
       },
       {
-        ...{ name: sheetTexts.choices, notes: [], columns: [heads.kind, heads.province] },
+        name: sheetTexts.choices,
+        notes: [],
+        columns: [heads.kind, heads.province],
         rows: Array.from({ length: longer }, (_, at) => [kept[at] ?? null, provinces[at] ?? null]),
       },
     ],
@@ -52,7 +65,12 @@ const nameOf = ({ organisation: { province, name } }: Unit) => `${province} ${na
 const rowOf = ({ organisation, officers }: Unit) => {
   const { id, kind, name, registrationNumber = null, province, place = null, until } = organisation;
   return [
-    ...[id, kinds[kind], name, registrationNumber, province, place],
+    id,
+    kinds[kind],
+    name,
+    registrationNumber,
+    province,
+    place,
     until === undefined ? null : shortDate(until),
     officers.map((officer) => officer.name).join("; "),
     officers.map(({ email }) => email).join("; "),

@@ -4,17 +4,41 @@ import { rowsBelowHeads, unguarded } from "../../frame/pure/rows-below-heads.ts"
 
 /** The columns of the list, in their order. */
 export const sheetColumns = [
-  ...(["id", "kind", "name", "number", "province", "place"] as const),
-  ...(["until", "officers", "emails"] as const),
+  "id",
+  "kind",
+  "name",
+  "number",
+  "province",
+  "place",
+  "until",
+  "officers",
+  "emails",
 ] as const;
 export type SheetColumn = (typeof sheetColumns)[number];
 
 /** What can be wrong with a cell. */
 export type SheetProblem =
-  | ("id" | "id-twice" | "kind" | "kind-fixed" | "name" | "name-taken" | "name-twice")
-  | ("number" | "number-taken" | "number-twice")
-  | ("province" | "province-fixed" | "place" | "until" | "until-early" | "busy")
-  | ("officers" | "email" | "email-judges" | "email-other" | "email-twice");
+  | "id"
+  | "id-twice"
+  | "kind"
+  | "kind-fixed"
+  | "name"
+  | "name-taken"
+  | "name-twice"
+  | "number"
+  | "number-taken"
+  | "number-twice"
+  | "province"
+  | "province-fixed"
+  | "place"
+  | "until"
+  | "until-early"
+  | "busy"
+  | "officers"
+  | "email"
+  | "email-judges"
+  | "email-other"
+  | "email-twice";
 
 /** A cell that is wrong, by its address in the sheet. */
 export type WrongCell = {
@@ -39,9 +63,15 @@ export const readSheetRows = (
   rowsBelowHeads(rows, { columns: sheetColumns, heads, needed })?.flatMap(({ cell, at }) => {
     const of = (column: SheetColumn) => textOf(cell(column), column);
     const row = {
-      ...{ id: of("id"), kind: of("kind"), name: of("name"), number: of("number") },
-      ...{ province: of("province"), place: of("place"), until: of("until") },
-      ...{ officers: of("officers"), emails: of("emails") },
+      id: of("id"),
+      kind: of("kind"),
+      name: of("name"),
+      number: of("number"),
+      province: of("province"),
+      place: of("place"),
+      until: of("until"),
+      officers: of("officers"),
+      emails: of("emails"),
     };
     return Object.values(row).every((text) => text === "") ? [] : [{ ...row, at }];
   });

@@ -30,8 +30,16 @@ import { mostTold, sheetTexts } from "./sheet.words.ts";
 
 type Taking = Pick<
   World,
-  | ("clock" | "digester" | "makeWorkbook" | "nominations" | "publicUrl" | "random")
-  | ("readTable" | "registry" | "registrySheets" | "seatChanges")
+  | "clock"
+  | "digester"
+  | "makeWorkbook"
+  | "nominations"
+  | "publicUrl"
+  | "random"
+  | "readTable"
+  | "registry"
+  | "registrySheets"
+  | "seatChanges"
 >;
 
 /** The list of cooperatives as a spreadsheet: sent out as it stands, and checked when it comes back. */
@@ -101,8 +109,14 @@ const check = async (
   };
   const { wrong, changes } = checkSheet(rows, {
     judges: new Set(judging.map(({ person }) => person.id)),
-    ...{ units, people, provinces, today, kinds: registryWords.vi.kinds, by: viewer.person.id },
-    ...{ unitId: numbered("o"), personId: numbered("p") },
+    units,
+    people,
+    provinces,
+    today,
+    kinds: registryWords.vi.kinds,
+    by: viewer.person.id,
+    unitId: numbered("o"),
+    personId: numbered("p"),
   });
   const ended = changes.filter(({ is }) => is === "ended");
   const busy = await fewAtOnce(ended, ({ organisation }) => isBusy(world)(organisation.id));
@@ -114,7 +128,12 @@ const check = async (
   const tells = counts.officers <= mostTold;
   await registrySheets.keep(
     {
-      ...{ id, at, seen, counts, tells, by: viewer.person.id },
+      id,
+      at,
+      seen,
+      counts,
+      tells,
+      by: viewer.person.id,
       provinces: [...new Set(changes.map(({ organisation }) => organisation.province))],
       ending: ended.slice(0, 20).map(({ organisation }) => organisation.name),
     },
@@ -148,8 +167,16 @@ export const handler = page({
   files: true,
   run: given(
     {
-      ...{ clock, digester, makeWorkbook, nominations, publicUrl, random },
-      ...{ readTable, registry, registrySheets, seatChanges },
+      clock,
+      digester,
+      makeWorkbook,
+      nominations,
+      publicUrl,
+      random,
+      readTable,
+      registry,
+      registrySheets,
+      seatChanges,
     },
     takeSheet,
   ),

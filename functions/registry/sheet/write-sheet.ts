@@ -38,7 +38,8 @@ export const writeSheet =
       return show(WriteSheetPage({ frame, sheet, reason }), 422);
     try {
       await registrySheets.count(sheet, {
-        ...{ kind: "listed", actor: keeperOf(viewer) },
+        kind: "listed",
+        actor: keeperOf(viewer),
         facts: { ...factsOf(sheet), reason },
       });
     } catch (error) {
@@ -51,7 +52,8 @@ export const writeSheet =
   };
 
 const factsOf = ({ id, provinces, counts }: RegistrySheet) => ({
-  ...{ sheet: id, provinces: provinces.join(", ") },
+  sheet: id,
+  provinces: provinces.join(", "),
   ...Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, String(count)])),
 });
 

@@ -21,7 +21,8 @@ export const SetupList = ({ language, tasks }: Props) => {
           ...(isDone
             ? { state: "done" as const, stateLabel: words.done }
             : {
-                ...{ state: "missing" as const, href },
+                state: "missing" as const,
+                href,
                 hint: [
                   ...(lacking.length > 0 ? [words.lacking(lacking)] : []),
                   ...(missing > 0 ? [words.missing(missing)] : []),

@@ -62,7 +62,8 @@ export const setupTasks = (facts: SetupFacts): readonly SetupTask[] => {
         (organisationId === undefined || seat.organisationId === organisationId),
     ).length;
   const one = (name: "chairman" | "desk"): SetupTask => ({
-    ...{ name, done: held(name) > 0 },
+    name,
+    done: held(name) > 0,
     href: appointing(nationalAllianceId, name),
   });
   const chaired = held("council-chair") > 0;
@@ -75,7 +76,8 @@ export const setupTasks = (facts: SetupFacts): readonly SetupTask[] => {
   const absent = Math.max(sessionRules.leastSecret - council.size, chaired ? 0 : 1);
   const unmanned = alliances
     .map(({ id, name }) => ({
-      ...{ id, name },
+      id,
+      name,
       roles: (["reviewer", "cluster-voter"] as const).filter((role) => held(role, id) === 0),
     }))
     .filter(({ roles }) => roles.length > 0);
@@ -87,23 +89,28 @@ export const setupTasks = (facts: SetupFacts): readonly SetupTask[] => {
     one("desk"),
     one("chairman"),
     {
-      ...{ name: "council", done: absent === 0, missing: absent },
+      name: "council",
+      done: absent === 0,
+      missing: absent,
       href: appointing(nationalAllianceId, chaired ? "council-member" : "council-chair"),
     },
     { name: "clusters", done: clusters.length > 0, href: `/registry/clusters/${year}/new` },
     {
-      ...{ name: "alliances", done: alliances.length > 0 && unmanned.length === 0 },
+      name: "alliances",
+      done: alliances.length > 0 && unmanned.length === 0,
       href: first ? appointing(first.id, ...first.roles) : "/registry/organisations",
       lacking: unmanned.map(({ name }) => name),
     },
     { name: "officers", done: facts.anyOfficer, href: "/registry/organisations/new" },
     { name: "seal", done: !facts.sampleSeal, href: "/registry/operation#seal" },
     {
-      ...{ name: "help-line", done: !isSampleLine(facts.helpLine) },
+      name: "help-line",
+      done: !isSampleLine(facts.helpLine),
       href: "/registry/operation#help-line",
     },
     {
-      ...{ name: "season", done: seasons.length > 0 },
+      name: "season",
+      done: seasons.length > 0,
       href: "/registry/seasons/new",
     },
   ];

@@ -59,7 +59,11 @@ export const showRegistry =
     const setup = isBegun
       ? []
       : openTasks(frame, {
-          ...{ today: day, holders: office, anyOfficer, clusters: latest, seasons },
+          today: day,
+          holders: office,
+          anyOfficer,
+          clusters: latest,
+          seasons,
           alliances: bodies.filter(({ id }) => members.includes(id)),
         });
     return show(

@@ -22,8 +22,7 @@ import { secondsToSignIn } from "./sign-in.rules.ts";
 
 type Asking = Pick<
   World,
-  | ("clock" | "digester" | "mailer" | "pause" | "publicUrl")
-  | ("random" | "registry" | "webSessions")
+  "clock" | "digester" | "mailer" | "pause" | "publicUrl" | "random" | "registry" | "webSessions"
 >;
 
 /** Longer than it takes to send a mail, so that the time of the answer does not say who is registered. */

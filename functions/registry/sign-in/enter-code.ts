@@ -18,8 +18,11 @@ export const enterCode =
     const browser = browserIn(cookies);
     const typed = method === "GET" ? codeInLink(query.get("code")) : (form.get("code") ?? "");
     const facts = {
-      ...{ frame, askedHere: browser !== undefined, typed },
-      ...{ email: form.get("email") ?? "", returnTo: sameSitePath(form.get("to")) },
+      frame,
+      askedHere: browser !== undefined,
+      typed,
+      email: form.get("email") ?? "",
+      returnTo: sameSitePath(form.get("to")),
     };
     if (method === "GET") return show(EnterCodePage(facts));
     const consent = readConsent(form);

@@ -29,7 +29,10 @@ const unknown = {
 
 /** Tells a stranger that there is no code for the address, and what to do. */
 export const notRegistered = (id: string, email: string, publicUrl: string): Mail => ({
-  ...{ id, kind: "sign-in-code", subject: unknown.subject, about: [] },
+  id,
+  kind: "sign-in-code",
+  subject: unknown.subject,
+  about: [],
   to: { personId: "applicant", name: email, email },
   ...letter([
     { kind: "paragraph", text: unknown.hello },
@@ -46,7 +49,10 @@ export const signInCode = (
   to: Person,
   { publicUrl, expires }: { readonly publicUrl: string; readonly expires: Instant },
 ): Mail => ({
-  ...{ id, kind: "sign-in-code", subject: words.subject, about: [] },
+  id,
+  kind: "sign-in-code",
+  subject: words.subject,
+  about: [],
   to: { personId: to.id, name: to.name, email: to.email },
   ...letter([
     { kind: "paragraph", text: words.hello(to.name) },

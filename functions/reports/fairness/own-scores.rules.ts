@@ -32,7 +32,10 @@ export const ownScores = (
         ? []
         : [
             {
-              ...{ line, scored, own: average(own), appraised: average(appraised) },
+              line,
+              scored,
+              own: average(own),
+              appraised: average(appraised),
               over: average(own - appraised),
             },
           ];

@@ -24,7 +24,8 @@ export const ReportOwnScores = ({ language, report }: Props) => {
           { key: "over", title: words.over, numeric: true },
         ]}
         rows={report.ownScores.map(({ line, scored, own, appraised, over }) => ({
-          ...{ province: line.province, scored },
+          province: line.province,
+          scored,
           own: inWords(own, language),
           appraised: inWords(appraised, language),
           over: `${over > 0 ? "+" : ""}${inWords(over, language)}`,

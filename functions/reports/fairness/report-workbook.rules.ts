@@ -81,13 +81,28 @@ const votesSheet = ({ comparisons }: FairnessReport, language: Language): Sheet 
     name: sheets.votes,
     notes: [words.lead, words.how(sessionRules.leastSecret)],
     columns: [
-      ...[words.session, words.body, words.closed, words.award, words.nominee],
-      ...[words.score, words.byScore, words.byVotes, words.gap, words.outcome],
+      words.session,
+      words.body,
+      words.closed,
+      words.award,
+      words.nominee,
+      words.score,
+      words.byScore,
+      words.byVotes,
+      words.gap,
+      words.outcome,
     ],
     rows: comparisons.flatMap(({ title, bodyName, closedAt, award, nominees }) =>
       nominees.map(({ name, score, byScore, byVotes, chosen }) => [
-        ...[title, bodyName, { day: dayOf(closedAt) }, awardOf(award).name[language], name],
-        ...[score, byScore, byVotes, Math.abs(byScore - byVotes)],
+        title,
+        bodyName,
+        { day: dayOf(closedAt) },
+        awardOf(award).name[language],
+        name,
+        score,
+        byScore,
+        byVotes,
+        Math.abs(byScore - byVotes),
         chosen ? words.chosen : words.notChosen,
       ]),
     ),
@@ -100,11 +115,18 @@ const ownScoresSheet = ({ ownScores }: FairnessReport, language: Language): Shee
     name: words.title,
     notes: [words.lead],
     columns: [
-      ...[fairnessWords[language].province, words.scored, words.own],
-      ...[words.appraised, words.over],
+      fairnessWords[language].province,
+      words.scored,
+      words.own,
+      words.appraised,
+      words.over,
     ],
     rows: ownScores.map(({ line, scored, own, appraised, over }) => [
-      ...[line.province, scored, own, appraised, over],
+      line.province,
+      scored,
+      own,
+      appraised,
+      over,
     ]),
   };
 };
@@ -137,7 +159,9 @@ const provincesSheet = ({ provinces }: FairnessReport, language: Language): Shee
         line.joined.length === 0
           ? line.province
           : `${line.province} (${joined(line.joined.join(", "))})`,
-        ...[line.nominated, line.ended, line.won],
+        line.nominated,
+        line.ended,
+        line.won,
       ]),
     ),
   };

@@ -48,7 +48,10 @@ type ShareRow = {
 export const shareRows = ({ firstTime, cooperative }: Shares, language: Language): ShareRow[] => {
   const words = fairnessWords[language].shares;
   const row = (what: string, of: string, part: Part, compared: boolean): ShareRow => ({
-    ...{ measure: `${what} – ${of}`, part, percent: percentOf(part), compared },
+    measure: `${what} – ${of}`,
+    part,
+    percent: percentOf(part),
+    compared,
   });
   return [
     row(words.firstTime, words.nominated, firstTime.nominated, false),

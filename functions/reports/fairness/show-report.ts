@@ -55,7 +55,11 @@ export const gatherFairness =
     const within = new Set(seasons.filter(({ year }) => years.includes(year)).map(({ id }) => id));
     const inPeriod = ({ seasonId }: { readonly seasonId: string }) => within.has(seasonId);
     return {
-      ...{ period, today: dayOf(clock.now()), alliances, clusters, awards },
+      period,
+      today: dayOf(clock.now()),
+      alliances,
+      clusters,
+      awards,
       nominated: nominated.filter(inPeriod),
       compared: sessions.filter(inPeriod).flatMap(({ comparisons }) => comparisons),
       unread: sessions.length === mostSessions && sessions.slice(-1).some(inPeriod),

@@ -3,9 +3,16 @@ import type { Organisation, PastAward } from "../../../schemas/registry.ts";
 import type { AwardSum, NominationSum } from "../../../schemas/report-sums.ts";
 
 const counts = [
-  ...(["nominated", "ended", "firstTime", "cooperative"] as const),
-  ...(["chosen", "chosenFirstTime", "chosenCooperative"] as const),
-  ...(["scored", "ownPoints", "appraisedPoints"] as const),
+  "nominated",
+  "ended",
+  "firstTime",
+  "cooperative",
+  "chosen",
+  "chosenFirstTime",
+  "chosenCooperative",
+  "scored",
+  "ownPoints",
+  "appraisedPoints",
 ] as const;
 
 /** What changes in the sums when a nomination counts otherwise than before, or for the first time. */
@@ -25,10 +32,18 @@ const sumOf = (nominated: Nominated): NominationSum => {
   const cooperative = Number(standing?.cooperative === true);
   const chosen = Number(ending === "decided");
   return {
-    ...{ seasonId, award, allianceId, nominated: 1, ended: Number(ending !== undefined) },
-    ...{ firstTime, cooperative, chosen },
-    ...{ chosenFirstTime: chosen * firstTime, chosenCooperative: chosen * cooperative },
-    ...{ scored: Number(scored), ownPoints: scored ? ownScore : 0 },
+    seasonId,
+    award,
+    allianceId,
+    nominated: 1,
+    ended: Number(ending !== undefined),
+    firstTime,
+    cooperative,
+    chosen,
+    chosenFirstTime: chosen * firstTime,
+    chosenCooperative: chosen * cooperative,
+    scored: Number(scored),
+    ownPoints: scored ? ownScore : 0,
     appraisedPoints: scored ? appraisedScore : 0,
   };
 };

@@ -16,7 +16,9 @@ export const reportDocument = (results: Results, today: LocalDate): WordDocument
   const tasks = whole ? "phương hướng, nhiệm vụ" : "nhiệm vụ công tác";
   return {
     issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
-    ...{ code: "BC-LMHTXVN", place: "Hà Nội", year: Number(today.slice(0, 4)) },
+    code: "BC-LMHTXVN",
+    place: "Hà Nội",
+    year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
     subject: [
       `${whole ? "Tổng kết" : "Sơ kết"} công tác thi đua, khen thưởng ${now},`,
@@ -38,8 +40,10 @@ export const reportDocument = (results: Results, today: LocalDate): WordDocument
       gap("nhiệm vụ trọng tâm; biện pháp tổ chức thực hiện"),
     ].flat(),
     recipients: [
-      ...["Thường trực LMHTXVN (b/c)", "Các ban, đơn vị trực thuộc"],
-      ...["Liên minh HTX các tỉnh, thành phố", "Lưu: VT, TCCB"],
+      "Thường trực LMHTXVN (b/c)",
+      "Các ban, đơn vị trực thuộc",
+      "Liên minh HTX các tỉnh, thành phố",
+      "Lưu: VT, TCCB",
     ],
     signature: ["CHỦ TỊCH"],
     appendix: resultTables(results, "vi").filter(({ rows }) => rows.length > 0),

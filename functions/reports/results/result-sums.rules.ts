@@ -28,7 +28,10 @@ export const grantSumsOf = (
       const kind = byId.get(nominee.organisationId)?.kind;
       const national = kind === "unit" || kind === "national-alliance";
       return GrantSum.parse({
-        ...{ half: halfOf(granted), seasonId, award, [nominee.kind]: one },
+        half: halfOf(granted),
+        seasonId,
+        award,
+        [nominee.kind]: one,
         ...(!national && { province }),
         ...(kind && { [kind]: one }),
       });
@@ -37,8 +40,14 @@ export const grantSumsOf = (
 };
 
 const counts = [
-  ...(["collective", "individual", "cooperative", "cooperative-union", "credit-fund"] as const),
-  ...(["unit", "provincial-alliance", "national-alliance"] as const),
+  "collective",
+  "individual",
+  "cooperative",
+  "cooperative-union",
+  "credit-fund",
+  "unit",
+  "provincial-alliance",
+  "national-alliance",
 ] as const;
 
 /** Sums of the same half year, season, award and place as one. */
@@ -77,7 +86,8 @@ export const stageSumOf = (
   if (outcome === "withdrawn" || outcome === "lapsed") return undefined;
   const lacking = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
-    ...{ half: halfOf(dayOf(answeredAt)), allianceId },
+    half: halfOf(dayOf(answeredAt)),
+    allianceId,
     stage: kind === "revision" ? "revision" : stage,
     [outcome]: 1,
     days: workingDaysBetween(openedAt, answeredAt),

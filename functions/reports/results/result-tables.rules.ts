@@ -28,7 +28,8 @@ export const resultTables = (results: Results, language: Language): WordTable[] 
       caption: bySeason.title,
       columns: [bySeason.season, bySeason.kind, ...counted],
       rows: results.seasons.map((season) => [
-        ...[season.name, words.seasonKinds[season.kind]],
+        season.name,
+        words.seasonKinds[season.kind],
         ...countsOf(grantedIn([season])),
       ]),
       total: [words.all, "", ...total],
@@ -46,7 +47,9 @@ export const resultTables = (results: Results, language: Language): WordTable[] 
       caption: byKind.title,
       columns: [byKind.kind, words.count, byKind.share],
       rows: results.kinds.map(({ kind, count }) => [
-        ...[words.kinds[kind], count, Math.round((count * 1000) / allOf(results.all)) / 10],
+        words.kinds[kind],
+        count,
+        Math.round((count * 1000) / allOf(results.all)) / 10,
       ]),
     },
     {
@@ -54,7 +57,10 @@ export const resultTables = (results: Results, language: Language): WordTable[] 
       columns: [byStage.stage, byStage.dealtWith, byStage.returned, byStage.late, byStage.days],
       rows: results.stages.map(({ stage, dealtWith, returned, late, days }) => [
         stage === "revision" ? byStage.revision : stageOf(stage).title[language],
-        ...[dealtWith, returned, late, days],
+        dealtWith,
+        returned,
+        late,
+        days,
       ]),
     },
     {
@@ -80,7 +86,9 @@ export const resultsWorkbook = (
   return {
     sheets: [
       ...resultTables(results, language).map(({ caption, columns, rows, total }) => ({
-        ...{ name: caption, columns, rows: total ? [...rows, total] : rows },
+        name: caption,
+        columns,
+        rows: total ? [...rows, total] : rows,
         notes: [`${words.title}: ${words.period(period)}`, ...running],
       })),
       ...statisticalSheets(results, campaigns),
@@ -89,5 +97,7 @@ export const resultsWorkbook = (
 };
 
 const countsOf = (granted: Granted): number[] => [
-  ...[granted.collectives, granted.individuals, allOf(granted)],
+  granted.collectives,
+  granted.individuals,
+  allOf(granted),
 ];

@@ -85,7 +85,8 @@ const ResultTable = ({ language, table: { caption, columns, rows, total }, id }:
       caption={caption}
       captionHidden
       columns={columns.map((title, at) => ({
-        ...{ key: String(at), title },
+        key: String(at),
+        title,
         numeric: rows.every((row) => typeof row[at] === "number"),
       }))}
       rows={rows.map(shown)}

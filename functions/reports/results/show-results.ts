@@ -51,8 +51,11 @@ export const gatherResults =
   ({ clock, registry, reportSums }: Pick<World, "clock" | "registry" | "reportSums">) =>
   async (period: Period): Promise<Results> => {
     const [alliances, clusters, seasons, granted, dealtWith] = await Promise.all([
-      ...([registry.alliances(), registry.clusters(period.year), registry.seasons()] as const),
-      ...([reportSums.granted(sumsOf(period)), reportSums.dealtWith(sumsOf(period))] as const),
+      registry.alliances(),
+      registry.clusters(period.year),
+      registry.seasons(),
+      reportSums.granted(sumsOf(period)),
+      reportSums.dealtWith(sumsOf(period)),
     ]);
     const today = dayOf(clock.now());
     return resultsOf({ period, today, alliances, clusters, seasons, granted, dealtWith });

@@ -91,7 +91,9 @@ export const forecast = (
       const width = 1.28 * Math.sqrt(sumOf(places.map((place) => place.spread)));
       return [
         {
-          ...{ due, count, expected },
+          due,
+          count,
+          expected,
           least: Math.max(0, Math.floor(expected - width)),
           most: Math.min(count, Math.ceil(expected + width)),
           places: places.toSorted((a, b) => b.expected - a.expected),

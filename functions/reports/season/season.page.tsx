@@ -100,7 +100,8 @@ const Stands = ({ frame: { language }, stands }: Props) => {
           ...figures(byAge, count),
         }))}
         total={{
-          ...{ stage: words.sum, picture: "" },
+          stage: words.sum,
+          picture: "",
           ...figures(
             [0, 1, 2, 3].map((age) => sum(stands.map(({ byAge }) => byAge[age] ?? 0))),
             sum(stands.map(({ count }) => count)),

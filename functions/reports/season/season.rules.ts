@@ -8,8 +8,12 @@ const ages = [5, 10, 20, Infinity] as const;
 
 /** The way of a nomination, and what interrupts it. */
 const wayOfAll = [
-  ...(["province-review", "cluster-vote", "appraisal", "council-vote"] as const),
-  ...(["decision", "revision"] as const),
+  "province-review",
+  "cluster-vote",
+  "appraisal",
+  "council-vote",
+  "decision",
+  "revision",
 ] satisfies readonly Waiting["awaited"][];
 
 /** How many stand somewhere, and how many of them are of each age. */

@@ -52,7 +52,11 @@ export const showSeason =
     };
     return show(
       SeasonPage({
-        ...{ frame, at: counted.at, seasons, season, nameOf },
+        frame,
+        at: counted.at,
+        seasons,
+        season,
+        nameOf,
         stands: standsIn(waiting, today),
         late: isKnownEnough(past) ? forecast(waiting, past, today).slice(0, mostDays) : undefined,
       }),

@@ -154,7 +154,11 @@ const announce = async (
   const actor = { kind: "body", name: session.bodyName } as const;
   if (!outcome) return noteUndecided(world, nomination, { ...event, actor });
   await answerStage(world)({
-    ...{ nominationId, visit, outcome, event, actor },
+    nominationId,
+    visit,
+    outcome,
+    event,
+    actor,
     alter: (before) => ({ ...before, sessionId: session.id }),
   });
 };
@@ -204,8 +208,17 @@ export const handler = step({
   output: AnnounceResultOutput,
   run: given(
     {
-      ...{ checkpoints, clock, digester, executions, links, mailer, movedHeads },
-      ...{ nominations, publicUrl, registry, sessions },
+      checkpoints,
+      clock,
+      digester,
+      executions,
+      links,
+      mailer,
+      movedHeads,
+      nominations,
+      publicUrl,
+      registry,
+      sessions,
     },
     announceResult,
   ),

@@ -19,7 +19,9 @@ export const announcedAs = (
   const reason = resultSentence(result, session.results.length, "vi");
   const about = {
     stage: session.body === "cluster" ? "cluster-vote" : "council-vote",
-    ...{ session: session.id, title: session.title, reason },
+    session: session.id,
+    title: session.title,
+    reason,
   };
   const facts = {
     ...about,

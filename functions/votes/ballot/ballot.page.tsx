@@ -35,8 +35,16 @@ type Props = {
 
 /** The ballot: one question for each nominee, the voter's own ones told apart. */
 export const BallotPage = (props: Props) => {
-  const { frame, session, paper, errors = [], notOffered = false } = props;
-  const { mayName = false, standsInFor, hasOpinion = false } = props;
+  const {
+    frame,
+    session,
+    paper,
+    errors = [],
+    notOffered = false,
+    mayName = false,
+    standsInFor,
+    hasOpinion = false,
+  } = props;
   const words = ballotWords[frame.language];
   const problems = errors.map((error) => fieldError(props, error));
   return (

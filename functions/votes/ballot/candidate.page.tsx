@@ -59,7 +59,7 @@ export const CandidatePage = (props: Props) => {
       {pledge && (
         <>
           <h2>{pledgeWords[language].title}</h2>
-          <PledgeFacts {...{ language, pledge, lines: scores?.lines }} />
+          <PledgeFacts language={language} pledge={pledge} lines={scores?.lines} />
         </>
       )}
       {scores && (

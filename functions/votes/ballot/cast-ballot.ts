@@ -118,7 +118,13 @@ const ballot = async (
     !mandate && (await world.ballotBoxes.opinion(session.id, session.round, voter.personId));
   return show(
     BallotPage({
-      ...{ frame, session, paper, histories, mayName, standsInFor, ...returned },
+      frame,
+      session,
+      paper,
+      histories,
+      mayName,
+      standsInFor,
+      ...returned,
       hasOpinion: opinion !== false && opinion !== undefined,
     }),
     status,
@@ -151,7 +157,8 @@ const posted = async (
   }
   const to = receiverOf(voter, mandate);
   const dropped = await dropBallot(world)(session, voter, {
-    ...{ answers: read.answers, receipt },
+    answers: read.answers,
+    receipt,
     how: mandate && { by: "deputy", deputyId: mandate.deputyId },
     mail: (shown) => ballotReceived(session, to, shown, world.publicUrl),
   });

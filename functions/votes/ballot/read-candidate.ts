@@ -50,7 +50,13 @@ export const readCandidate =
       const history = histories.get(candidate.nominationId) ?? [];
       return show(
         CandidatePage({
-          ...{ frame, candidate, dossier, files, history, scores, pledge },
+          frame,
+          candidate,
+          dossier,
+          files,
+          history,
+          scores,
+          pledge,
           consulted: consultedIn(events, world.clock.now()),
           objections: objectionsIn(events),
         }),

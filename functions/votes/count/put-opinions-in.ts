@@ -21,7 +21,8 @@ export const putOpinionsIn =
     for (const opinion of opinions) {
       const { personId, entered, compared, ready } = opinion;
       ends.push({
-        ...{ personId, enteredBy: entered.by },
+        personId,
+        enteredBy: entered.by,
         ...(ready !== undefined && compared && { comparedBy: compared.by }),
         end: await endOf(world, session, opinion, key),
       });

@@ -28,7 +28,9 @@ export const judgeDeputy =
     const known = await world.registry.personByEmail(form.email);
     const seats = known ? await world.registry.seatsOf(known.id, dayOf(world.clock.now())) : [];
     const mandate: Mandate = {
-      ...{ sessionId, round, id: world.random.receipt().toLowerCase() },
+      sessionId,
+      round,
+      id: world.random.receipt().toLowerCase(),
       memberId: member.personId,
       deputyId: known?.id ?? `deputy-${world.digester(form.email).slice(0, 16)}`,
       ...form,

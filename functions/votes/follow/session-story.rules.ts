@@ -17,8 +17,15 @@ export const sessionStory = (
   const words = sessionActWords[language].facts;
   const seats = seatWords[language];
   const at = (moment: string) => dateAndTime(moment, language);
-  const { agenda = [], extensions = [], reminders = [] } = session;
-  const { cancelledBefore = [], keptBack, closedEarly, chairDecision } = session;
+  const {
+    agenda = [],
+    extensions = [],
+    reminders = [],
+    cancelledBefore = [],
+    keptBack,
+    closedEarly,
+    chairDecision,
+  } = session;
   return [
     ...(agenda.length === 0 ? [] : [{ label: words.agenda, value: agenda.join("\n") }]),
     ...cancelledBefore.map(({ title, by, at: moment, cast = 0, reason }) => ({

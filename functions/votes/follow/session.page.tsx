@@ -48,8 +48,20 @@ export type SessionAct = "extend" | "remind" | "close" | "cancel" | "elsewhere";
 
 /** One session: how many have voted while it is open, the whole result once it is announced. */
 export const SessionPage = (props: Props) => {
-  const { frame, session, seasonName, openedBy, box, run, said, shown } = props;
-  const { mandates = [], opinions = [], readsOpinions = false, names = new Map() } = props;
+  const {
+    frame,
+    session,
+    seasonName,
+    openedBy,
+    box,
+    run,
+    said,
+    shown,
+    mandates = [],
+    opinions = [],
+    readsOpinions = false,
+    names = new Map(),
+  } = props;
   const { language } = frame;
   const papers = opinionStory(opinions, names, language);
   const words = sessionWords[language];

@@ -45,7 +45,11 @@ export const showSession =
     const names = await namesOf(world, session, opinions);
     return show(
       SessionPage({
-        ...{ frame, session, seasonName: season.name, box, names },
+        frame,
+        session,
+        seasonName: season.name,
+        box,
+        names,
         openedBy: names.get(session.openedBy) ?? session.openedBy,
         run,
         unreached: mayRun ? unreachedIn(session, mails, world.clock.now()) : [],

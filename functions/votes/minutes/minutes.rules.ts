@@ -94,8 +94,14 @@ const basesOf = ({ body, regulations: byHand }: Session, day: LocalDate): string
 };
 
 const openingOf = ({ session, names }: MinutesFacts): string[] => {
-  const { opensAt, extensions = [], closedEarly, results } = session;
-  const { cancelledBefore = [], keptBack } = session;
+  const {
+    opensAt,
+    extensions = [],
+    closedEarly,
+    results,
+    cancelledBefore = [],
+    keptBack,
+  } = session;
   return [
     words.times(momentInWords(opensAt), momentInWords(closedAt(session))),
     ...(results.length > 1 ? [words.rounds(results.length)] : []),

@@ -170,7 +170,9 @@ const membersWithUnits =
         ]);
         return (
           person && {
-            ...{ personId, name: person.name, email: person.email },
+            personId,
+            name: person.name,
+            email: person.email,
             role,
             organisationId,
             units,

@@ -194,8 +194,16 @@ export const handler = step({
   output: Parked,
   run: given(
     {
-      ...{ ballotBoxes, ballotKeys, clock, executions, mailer, nominations },
-      ...{ publicUrl, registry, seating, sessions },
+      ballotBoxes,
+      ballotKeys,
+      clock,
+      executions,
+      mailer,
+      nominations,
+      publicUrl,
+      registry,
+      seating,
+      sessions,
     },
     inviteVoters,
   ),

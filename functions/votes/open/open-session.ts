@@ -60,7 +60,10 @@ export const openSessionRoute =
     if (!id.success || !id.data.startsWith("s-")) throw new InvalidInput("id");
     const typed = typedIn(form);
     const opening = {
-      ...{ id: id.data, season, body, waiting },
+      id: id.data,
+      season,
+      body,
+      waiting,
       openedBy: viewer.person.id,
       form: typed,
     };
@@ -91,7 +94,10 @@ const preview = (
 ): Promise<Reply> =>
   show(
     PreviewSessionPage({
-      ...{ frame: visit.frame, session, form, leftOut: list.leftOut },
+      frame: visit.frame,
+      session,
+      form,
+      leftOut: list.leftOut,
       seasonName: season.name,
       keptBack: list.fit
         .filter(({ nominationId }) => !form.nominations.includes(nominationId))
@@ -119,7 +125,10 @@ const nameOf = ({ visit, body }: Desk): string =>
 
 const blank = ({ clock }: Pick<World, "clock">, desk: Desk): SessionForm => ({
   title: suggestedTitle({ season: desk.season, body: desk.body.kind }, desk.visit.frame.language),
-  ...{ note: "", agenda: "", opensDate: "", opensTime: "" },
+  note: "",
+  agenda: "",
+  opensDate: "",
+  opensTime: "",
   date: suggestedClosing(clock.now()),
   time: "17:00",
   nominations: desk.waiting.nominations.map(({ id }) => id),
@@ -144,7 +153,9 @@ const formPage = async (
     formId,
     bodyName: nameOf(desk),
     seasonName: season.name,
-    ...{ fit, leftOut, electorate },
+    fit,
+    leftOut,
+    electorate,
     quorum: quorumForAll(fit, electorate, day, { rules }),
     form,
     errors,

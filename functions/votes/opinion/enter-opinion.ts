@@ -149,7 +149,12 @@ const opened = async (
   const awaited = reader === "enters" ? awaitedScan(query, scans) : undefined;
   return show(
     OpinionPage({
-      ...{ frame, session, member, reader, awaited, scan },
+      frame,
+      session,
+      member,
+      reader,
+      awaited,
+      scan,
       paper: ballotPaper(session, member, session.round),
       standing: standingFor(reading),
       typed: await typedBefore(world, reading),

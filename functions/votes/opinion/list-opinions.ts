@@ -44,7 +44,8 @@ const absentMembers = (
       isNew ? undefined : world.seating.deputy(id, round, personId),
     ]);
     return {
-      ...{ personId, name },
+      personId,
+      name,
       ...(opinion && { standing: standingOf(opinion) }),
       ...(mandate && { deputy: mandate.name }),
     };

@@ -52,7 +52,8 @@ const toMember = async (
   const voted = await world.ballotBoxes.hasVoted(id, round, member.personId);
   const { entered: first, compared: second, ready } = opinion;
   const entered = {
-    ...{ opinion, name: (await readerOf(world, first.by)).name },
+    opinion,
+    name: (await readerOf(world, first.by)).name,
     ...(ready !== undefined && second && { other: (await readerOf(world, second.by)).name }),
   };
   return asked && !voted
@@ -116,5 +117,7 @@ const whoMayCompare = async (
 };
 
 const asReader = ({ person: { id, name, email } }: SeatHolder): SessionReader => ({
-  ...{ personId: id, name, email },
+  personId: id,
+  name,
+  email,
 });

@@ -62,7 +62,11 @@ export const recordReading =
           return { outcome: "kept", opinion: before, differences };
         }
         const opinion: WrittenOpinion = {
-          ...{ sessionId, round, personId: member.personId, scan, version: before?.version ?? 0 },
+          sessionId,
+          round,
+          personId: member.personId,
+          scan,
+          version: before?.version ?? 0,
           ...(await sealed(world, session, member, { readings, paper })),
           ...(differences.length > 0 && {
             differing: differences.map(({ nominationId }) => nominationId),
@@ -119,7 +123,9 @@ const opened = (
   paper: Uint8Array,
 ): Readings => {
   const open = ({ by, at, sealed }: WrittenOpinion["entered"]): Reading => ({
-    ...{ by, at, answers: readingSealer.open(sealed, paper).answers },
+    by,
+    at,
+    answers: readingSealer.open(sealed, paper).answers,
   });
   return { entered: open(entered), ...(compared && { compared: open(compared) }) };
 };

@@ -48,7 +48,10 @@ export const showOwnOpinion =
     const nameOf = async (id: string) => (await world.registry.person(id))?.name ?? id;
     return show(
       OwnOpinionPage({
-        ...{ frame, session, round, ballot },
+        frame,
+        session,
+        round,
+        ballot,
         scan,
         reading: world.readingSealer.open(entered.sealed, await bytesOf(world)(scan)),
         enteredBy: await nameOf(entered.by),

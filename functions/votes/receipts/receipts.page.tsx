@@ -46,7 +46,8 @@ export const ReceiptFormPage = ({ frame, session, typed, errors = [], unknown }:
           </>
         ) : (
           <TextField
-            {...{ language, errors }}
+            language={language}
+            errors={errors}
             name="session"
             label={words.sessionCode}
             hint={words.sessionHint}
@@ -54,7 +55,8 @@ export const ReceiptFormPage = ({ frame, session, typed, errors = [], unknown }:
           />
         )}
         <TextField
-          {...{ language, errors }}
+          language={language}
+          errors={errors}
           name="receipt"
           label={words.receipt}
           hint={words.receiptHint}

@@ -110,7 +110,8 @@ const Counts = ({ frame, session, paper }: Pick<Props, "frame" | "session" | "pa
     })),
   );
   const scores = {
-    ...{ key: "score", title: columns.score },
+    key: "score",
+    title: columns.score,
     of: (id: string) =>
       String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
   };

@@ -50,6 +50,9 @@ export const people = (): readonly Person[] => {
   );
   const doings = new Map(registry.roles.map(({ personId, role }) => [personId, does.get(role)]));
   return registry.people.map(({ id, name, email }) => ({
-    ...{ name, email, roles: places.get(id) ?? "", does: doings.get(id) },
+    name,
+    email,
+    roles: places.get(id) ?? "",
+    does: doings.get(id),
   }));
 };

@@ -110,7 +110,8 @@ export const playTayNguyen = async ({ home, scene }: Play): Promise<TayNguyen> =
   const objected = nominationId(season, award, cooperative?.name ?? "");
   await scene("2022-10-17T19:30", "somebody objects to a nominee who is published", () =>
     objectTo(home, objected, {
-      ...{ name: "Trần Thị Lời", email: "tran.thi.loi@dan.example" },
+      name: "Trần Thị Lời",
+      email: "tran.thi.loi@dan.example",
       what: "Nghe nói năm 2021 đơn vị này còn nợ bảo hiểm xã hội của người lao động.",
       evidence: "Hỏi cơ quan bảo hiểm xã hội huyện.",
     }),

@@ -46,7 +46,8 @@ const pledge = async (
   const form = ({ fields }: { readonly fields: URLSearchParams }) => fields.has("position");
   if (!page.forms.some(form)) return;
   const signed = await unit.send(page, form, {
-    ...{ titles: "FLAG_VCA", position },
+    titles: "FLAG_VCA",
+    position,
     ...Object.fromEntries(figures.map((figure, at) => [`figure-${at}`, figure])),
   });
   if (signed.status >= 400) throw new Error(`not signed: ${signed.text}`);

@@ -14,7 +14,9 @@ const Scores = z.object({
   nominees: z.record(
     z.string(),
     z.object({
-      ...{ reached: z.array(z.string()), self: Points, checked: Points },
+      reached: z.array(z.string()),
+      self: Points,
+      checked: Points,
       explained: z.object({ at: z.int(), checked: z.string(), appraised: z.string() }).optional(),
     }),
   ),
@@ -41,7 +43,8 @@ export const sayScale = async (home: string, year: number): Promise<void> => {
   const form = page.forms.findLast(({ multipart }) => multipart);
   if (!form) return;
   const kept = await leader.upload(form, {
-    ...{ fileName: "thang-diem.csv", mediaType: "text/csv" },
+    fileName: "thang-diem.csv",
+    mediaType: "text/csv",
     bytes: readFileSync(join(folder, "scale.csv")),
   });
   if (kept.status >= 400) throw new Error(`no scale: ${kept.text}`);

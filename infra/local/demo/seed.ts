@@ -102,7 +102,8 @@ export const seed = async ({ home, scene }: Play): Promise<void> => {
 
   await scene("2022-10-06T19:30", "somebody objects to a nominee who is published", () =>
     objectTo(home, nominationId(thematic, "MERIT_BCH", factsOf("htx-nam-yang").name), {
-      ...{ name: "Trần Thị Lời", email: "tran.thi.loi@dan.example" },
+      name: "Trần Thị Lời",
+      email: "tran.thi.loi@dan.example",
       what: "Năm 2021 đường vào khu sản xuất do xã làm, không phải hợp tác xã làm như báo cáo.",
       evidence: "UBND xã có hồ sơ công trình.",
     }),

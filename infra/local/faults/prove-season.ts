@@ -86,7 +86,8 @@ const itemsOf = async ({ endpoints, access }: Host): Promise<Item[]> => {
   let next: unknown;
   do {
     const page = await call("Scan", {
-      ...{ TableName: product.tables.work, ConsistentRead: true },
+      TableName: product.tables.work,
+      ConsistentRead: true,
       ...(next !== undefined && { ExclusiveStartKey: next }),
     });
     items.push(...z.array(Item).parse(page["Items"]));

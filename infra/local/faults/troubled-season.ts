@@ -39,7 +39,11 @@ const functions: Readonly<Record<string, FunctionSpec>> = {
 };
 
 const host = await startHost({
-  ...{ dataDir, port: 0, clockStart: demoStart, outside: {}, functions },
+  dataDir,
+  port: 0,
+  clockStart: demoStart,
+  outside: {},
+  functions,
   detour: services.stand,
 });
 

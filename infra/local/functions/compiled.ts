@@ -4,8 +4,17 @@ import { join } from "node:path";
 import { Script } from "node:vm";
 
 const names = [
-  ...(["process", "Date", "console", "Reflect", "globalThis", "global"] as const),
-  ...(["require", "module", "exports", "__filename", "__dirname"] as const),
+  "process",
+  "Date",
+  "console",
+  "Reflect",
+  "globalThis",
+  "global",
+  "require",
+  "module",
+  "exports",
+  "__filename",
+  "__dirname",
 ] as const;
 
 /** What a bundle finds around it in place of the platform's own. */

@@ -53,7 +53,11 @@ export const functionRunner = (parts: RunnerParts): FunctionRunner => {
   const kept = instances(keep, async (name) => {
     program ??= compile();
     return loadBundle({
-      ...{ name, program: await program, env: envOf(name), clock, print: print(name) },
+      name,
+      program: await program,
+      env: envOf(name),
+      clock,
+      print: print(name),
       database: database?.({ name, grants: functions[name]?.grants ?? {} }),
     });
   });

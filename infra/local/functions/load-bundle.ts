@@ -49,21 +49,25 @@ export const loadBundle = ({ name, program, env, clock, database, print }: Loadi
   const agents: Agent[] = [];
   const require = ownRequire(process, env, agents);
   const globals = ownGlobals({
-    ...{ process, Date, console, Reflect: ownReflect() },
+    process,
+    Date,
+    console,
+    Reflect: ownReflect(),
     ...(database && { [placeOfDatabase]: database }),
   });
   const module = { exports: {} };
   program({
-    ...{
-      process,
-      Date,
-      console,
-      Reflect: globals["Reflect"],
-      globalThis: globals,
-      global: globals,
-    },
-    ...{ require, module, exports: module.exports },
-    ...{ __filename: `/var/task/${name}.js`, __dirname: "/var/task" },
+    process,
+    Date,
+    console,
+    Reflect: globals["Reflect"],
+    globalThis: globals,
+    global: globals,
+    require,
+    module,
+    exports: module.exports,
+    __filename: `/var/task/${name}.js`,
+    __dirname: "/var/task",
   });
   return {
     handler: handlerOf(name, module.exports),

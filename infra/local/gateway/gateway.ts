@@ -76,7 +76,13 @@ export const gateway = (parts: GatewayParts) => {
     const body = await limitedBody(request, withFile ? largestFileForm : largestBody);
     if (!body) return problem(413, accept);
     const event = httpEvent({
-      ...{ routeKey, method, path, query: rest.join("?"), headers, body, parameters },
+      routeKey,
+      method,
+      path,
+      query: rest.join("?"),
+      headers,
+      body,
+      parameters,
       sourceIp: request.socket.remoteAddress ?? "127.0.0.1",
       requestId: randomUUID(),
       at: clock.now(),

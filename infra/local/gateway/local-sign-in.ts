@@ -46,7 +46,9 @@ export const localSignIn =
     const expires = new Date(clock.now() + 60_000).toISOString();
     await keepWay({ access, endpoints }, code, { ...wanted.data, returnTo: "/", expires });
     const { headers, status } = await fetch(`${publicUrl}/sign-in/code`, {
-      ...{ method: "POST", redirect: "manual", body: new URLSearchParams({ code }) },
+      method: "POST",
+      redirect: "manual",
+      body: new URLSearchParams({ code }),
     });
     if (status !== 303) return refuse(404, "the product knows nobody with this address");
     const cookies = headers.getSetCookie();
@@ -66,7 +68,9 @@ const keepWay = async (
   const stamped = JSON.stringify({ email, expires, hash, returnTo });
   const keys = awsCall({ url: kms, name: "kms", target: "TrentService" }, access);
   const { Signature: stamp } = await keys("Sign", {
-    ...{ KeyId: product.keys.access, SigningAlgorithm: "ECDSA_SHA_256", MessageType: "RAW" },
+    KeyId: product.keys.access,
+    SigningAlgorithm: "ECDSA_SHA_256",
+    MessageType: "RAW",
     Message: createHash("sha256").update(stamped).digest("base64"),
   });
   const item = { ...wayInKey(hash), email, expires, returnTo, stamp: String(stamp) };

@@ -56,8 +56,14 @@ export const awardTable = (rows: readonly Compared[]): string => {
 type Sides = Pick<Compared, "source" | "granted" | "difference">;
 
 const cells = (award: string, name: string, { source, granted, difference }: Sides): string[] => [
-  ...[award, name, String(source.collectives), String(source.individuals), ""],
-  ...[String(granted.collectives), String(granted.individuals), inWords(difference)],
+  award,
+  name,
+  String(source.collectives),
+  String(source.individuals),
+  "",
+  String(granted.collectives),
+  String(granted.individuals),
+  inWords(difference),
 ];
 
 const inWords = ({ collectives, individuals }: Totals): string =>

@@ -25,8 +25,12 @@ const Divided = z.object({
 const Registry = z.object({
   organisations: z.array(
     z.object({
-      ...{ id: z.string(), kind: z.string(), name: z.string(), province: z.string() },
-      ...{ from: z.string(), until: z.string().optional() },
+      id: z.string(),
+      kind: z.string(),
+      name: z.string(),
+      province: z.string(),
+      from: z.string(),
+      until: z.string().optional(),
     }),
   ),
 });
@@ -48,7 +52,8 @@ export const divisionOf2021 = (day: string): Division => {
   return {
     blocks,
     clusters: clusters.map(({ id, name, provinces }) => ({
-      ...{ id, name },
+      id,
+      name,
       members: provinces.map((province) => {
         const found = alliances.find((one) => one.province === province);
         if (!found) throw new Error(`no alliance of ${province} on ${day}`);

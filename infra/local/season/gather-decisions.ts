@@ -19,7 +19,9 @@ type FoundDecision = {
 };
 
 const Published = z.object({
-  ...{ number: z.string(), subject: z.string(), state: z.string() },
+  number: z.string(),
+  subject: z.string(),
+  state: z.string(),
   awardees: z.array(z.object({ name: z.string() })),
 });
 
@@ -52,7 +54,10 @@ export const gatherDecisions = async (home: string, expected: number): Promise<F
   const found: FoundDecision[] = [];
   for (const { path, number, subject, awardees } of pages) {
     found.push({
-      ...{ path, number, award: awardIn(subject), names: awardees.map(({ name }) => name) },
+      path,
+      number,
+      award: awardIn(subject),
+      names: awardees.map(({ name }) => name),
       pdf: await desk.download(`${path}/decision.pdf`),
       faults: await faultsOf(home, path.replace("/verify/", "")),
     });

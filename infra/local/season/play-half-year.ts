@@ -87,10 +87,14 @@ export const playHalfYear = async (
       const [leader] = cluster.members;
       if (!leader) return;
       await openSession(home, {
-        ...{ opener: castOf(leader).voter, season: clusterRound, body: "cluster" },
+        opener: castOf(leader).voter,
+        season: clusterRound,
+        body: "cluster",
         title: clusterTitle(cluster.name),
         candidates: flags.map(({ name }) => name),
-        ...{ date: "2021-04-09", time: "17:00", note: "" },
+        date: "2021-04-09",
+        time: "17:00",
+        note: "",
       });
     });
   });
@@ -120,7 +124,11 @@ export const playHalfYear = async (
       const own = [...left].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
       let chosen: readonly Planned[] = [];
       await openSession(home, {
-        ...{ opener: nationalCast.desk, season: round.id, body: "council", title, candidates: [] },
+        opener: nationalCast.desk,
+        season: round.id,
+        body: "council",
+        title,
+        candidates: [],
         choose: (offered) => {
           const there = new Set(offered);
           const here = own.filter(({ id }) => there.has(id));
@@ -128,7 +136,9 @@ export const playHalfYear = async (
           const all = here.length >= Math.min(own.length, mostOffered);
           return all ? chosen.map(({ id }) => id) : undefined;
         },
-        ...{ date: "2021-04-12", time: "17:00", note: "" },
+        date: "2021-04-12",
+        time: "17:00",
+        note: "",
       });
       for (const one of chosen) left.delete(one);
       decisions += new Set(chosen.map(({ award }) => award)).size;
@@ -148,7 +158,11 @@ export const playHalfYear = async (
 };
 
 const proposalOf = ({ roundId, award, house, person, name }: Planned): Proposal => ({
-  ...{ name, officer: house.officer, season: roundId, award, files: papersFor(award) },
+  name,
+  officer: house.officer,
+  season: roundId,
+  award,
+  files: papersFor(award),
   ...(person && { person }),
   achievements: `- ${name} hoàn thành xuất sắc nhiệm vụ năm 2020 (dữ liệu mẫu).`,
   earlierAwards: "",
@@ -161,7 +175,8 @@ const listsOf = (round: Round, nominations: readonly Planned[]): CouncilList[] =
   const nominees = nominations.filter(({ roundId }) => roundId === round.id).length;
   const parts = Math.ceil(nominees / mostOnOneList);
   return Array.from({ length: parts }, (_, at) => ({
-    ...{ round, size: Math.ceil(nominees / parts) },
+    round,
+    size: Math.ceil(nominees / parts),
     title: `Phiên họp Hội đồng: ${round.name} (danh sách ${at + 1})`,
   }));
 };

@@ -32,7 +32,10 @@ const playSeason = async (): Promise<number> => {
   say(`Season ${season}, ${scale} times, in ${dataDir}`);
   const out = join(workFolder, "out/season");
   const account = await runSeason({
-    ...{ figures: scaled(source.granted, scale), dataDir, out, left: left.signal },
+    figures: scaled(source.granted, scale),
+    dataDir,
+    out,
+    left: left.signal,
     ready: (url) => {
       say(`ready ${url}\n`);
     },

@@ -35,8 +35,15 @@ export type SeasonAccount = {
 
 /** What is counted, in the order in which it is told. */
 export const countNames = [
-  ...(["nominations", "decisions", "ballots", "mails", "executions"] as const),
-  ...(["stateTransitions", "tableRequests", "seconds", "peakMegabytes"] as const),
+  "nominations",
+  "decisions",
+  "ballots",
+  "mails",
+  "executions",
+  "stateTransitions",
+  "tableRequests",
+  "seconds",
+  "peakMegabytes",
 ] as const;
 export type CountName = (typeof countNames)[number];
 
@@ -90,12 +97,18 @@ export const runSeason = async (run: SeasonRun): Promise<SeasonAccount> => {
     ...(count.failed > 0 ? [`${count.failed} executions did not end as they should`] : []),
   ];
   return {
-    ...{ awards, faults, scenes },
+    awards,
+    faults,
+    scenes,
     exact: isExact(awards) && faults.length === 0,
     counted: {
-      ...{ nominations: plan.nominations.length, decisions: decisions.length },
-      ...{ ballots: played.ballots, mails: count.mails, executions: count.executions },
-      ...{ stateTransitions: count.stateTransitions, tableRequests: count.tableRequests },
+      nominations: plan.nominations.length,
+      decisions: decisions.length,
+      ballots: played.ballots,
+      mails: count.mails,
+      executions: count.executions,
+      stateTransitions: count.stateTransitions,
+      tableRequests: count.tableRequests,
       seconds: Math.round((performance.now() - begun) / 100) / 10,
       peakMegabytes: Math.round(host.peakMegabytes()),
     },

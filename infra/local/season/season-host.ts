@@ -45,7 +45,10 @@ const count = async (host: Host): Promise<HostCount> => {
 
 try {
   starting = startHost({
-    ...{ dataDir, port: 0, clockStart: Date.parse(clockStart), fell },
+    dataDir,
+    port: 0,
+    clockStart: Date.parse(clockStart),
+    fell,
     outside: {},
   });
   const host = await starting;

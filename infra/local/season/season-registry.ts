@@ -35,41 +35,68 @@ export const seasonRegistry = (plan: SeasonPlan, { clusters }: Division) => {
     { email: nationalCast.desk, role: "desk", organisationId: national },
     { email: nationalCast.chairman, role: "chairman", organisationId: national },
     ...nationalCast.council.map((email, at) => ({
-      ...{ email, role: at === 0 ? "council-chair" : "council-member", organisationId: national },
+      email,
+      role: at === 0 ? "council-chair" : "council-member",
+      organisationId: national,
     })),
   ];
   const personIdOf = ({ email }: Seat) => `p-${slugOf(email.replace(".example", ""))}`;
   return {
     organisations: invented.map(({ id, kind, name, province }) => ({
-      ...{ id, kind, name, province, from: "2013-07-01", sample: true },
+      id,
+      kind,
+      name,
+      province,
+      from: "2013-07-01",
+      sample: true,
     })),
     people: seats.map((seat, at) => ({
-      ...{ id: personIdOf(seat), name: inventedName(firstOfficial + at), email: seat.email },
+      id: personIdOf(seat),
+      name: inventedName(firstOfficial + at),
+      email: seat.email,
     })),
     roles: seats.map((seat) => ({
-      ...{ role: seat.role, organisationId: seat.organisationId },
-      ...{ personId: personIdOf(seat), from },
+      role: seat.role,
+      organisationId: seat.organisationId,
+      personId: personIdOf(seat),
+      from,
     })),
     clusters: clusters.map(({ id, name, members }) => ({
-      ...{ id, name, year: 2021, leader: members[0]?.id, members: members.map((one) => one.id) },
+      id,
+      name,
+      year: 2021,
+      leader: members[0]?.id,
+      members: members.map((one) => one.id),
     })),
     seasons: rounds.map(({ id, name, kind, awards }) => ({
-      ...{ id, name, kind, awards, year: 2021, campaignId: "kinh-te-tap-the-2021-2025" },
-      ...{ opens, closes, flagsPerCluster: plan.flagsPerCluster },
+      id,
+      name,
+      kind,
+      awards,
+      year: 2021,
+      campaignId: "kinh-te-tap-the-2021-2025",
+      opens,
+      closes,
+      flagsPerCluster: plan.flagsPerCluster,
     })),
     pastAwards: plan.nominations.flatMap(yearsBefore),
   };
 };
 
 const officerOf = ({ id, officer }: House): Seat => ({
-  ...{ email: officer, role: "officer", organisationId: id },
+  email: officer,
+  role: "officer",
+  organisationId: id,
 });
 
 /** A fighter of the sector was one at the grassroots in each of the three years before. */
 const yearsBefore = ({ award, house, name }: SeasonPlan["nominations"][number]) =>
   award === "FIGHTER_SECTOR"
     ? [2017, 2018, 2019].map((year) => ({
-        ...{ organisationId: house.id, award: "FIGHTER_BASE", nominee: name, year },
+        organisationId: house.id,
+        award: "FIGHTER_BASE",
+        nominee: name,
+        year,
       }))
     : [];
 

@@ -6,7 +6,9 @@ import { anId } from "../../support/a-session.ts";
 import { embeddedStores } from "../../support/embedded-stores.ts";
 
 const headOf = (at: number, count = 1): Head => ({
-  ...{ kind: "nomination", id: anId("n", at), count },
+  kind: "nomination",
+  id: anId("n", at),
+  count,
   head: String(count).repeat(64),
 });
 

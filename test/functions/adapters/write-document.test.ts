@@ -5,8 +5,14 @@ import { writeDocument } from "../../../functions/adapters/write-document.ts";
 it("takes texts as texts, whatever is in them, and tables of any width", async () => {
   const hostile = '</w:t><w:p> & "\u0000\uD800\uFFFE</w:document>';
   const bytes = await writeDocument({
-    ...{ issuer: [hostile], code: "BC", place: "Hà Nội", year: 2021 },
-    ...{ kind: "BÁO CÁO", subject: [], recipients: [], signature: [] },
+    issuer: [hostile],
+    code: "BC",
+    place: "Hà Nội",
+    year: 2021,
+    kind: "BÁO CÁO",
+    subject: [],
+    recipients: [],
+    signature: [],
     body: (["title", "heading", "text", "gap"] as const).map((as) => ({ text: hostile, as })),
     appendix: [
       { caption: hostile, columns: ["A", "B"], rows: [["một nghìn", 1000], [hostile]] },

@@ -79,7 +79,9 @@ const moves = async (
   await world.nominations.save({
     after,
     events: kinds.map((kind) => ({
-      ...{ kind, at, actor },
+      kind,
+      at,
+      actor,
       facts: kind === "closed" ? { ending: "rejected", reason: "Thiếu biên bản" } : {},
     })),
   });

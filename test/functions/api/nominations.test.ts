@@ -9,9 +9,13 @@ import { signedIn } from "../../support/invented.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
 
 const returned: Partial<Nomination> = {
-  ...{ state: "returned", since: "2022-10-05T02:00:00.000Z", dossierVersion: 1, visit: 2 },
-  ...{ route: [{ name: "province-review", secondsToAnswer: 1 }] },
-  ...{ due: "2022-10-10T16:59:59.999Z", holder: { role: "officer", organisationId: "htx-po-ko" } },
+  state: "returned",
+  since: "2022-10-05T02:00:00.000Z",
+  dossierVersion: 1,
+  visit: 2,
+  route: [{ name: "province-review", secondsToAnswer: 1 }],
+  due: "2022-10-10T16:59:59.999Z",
+  holder: { role: "officer", organisationId: "htx-po-ko" },
   returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
 };
 
@@ -42,7 +46,10 @@ describe("a nomination for programs", () => {
     await fill(id, "minutes");
     const told = await show();
     expect(told).toMatchObject({
-      ...{ state: "draft", next: "province-review", overdue: false, returnReasons: [] },
+      state: "draft",
+      next: "province-review",
+      overdue: false,
+      returnReasons: [],
       season: { id: "nam-2022", name: "Năm 2022" },
       organisation: { id: "htx-po-ko", name: "HTX Pô Kô" },
       missing: { fields: ["achievements"], papers: flagPapers.filter((one) => one !== "minutes") },
@@ -58,8 +65,12 @@ describe("a nomination for programs", () => {
   it("says why it came back, to whom, until when, and where it goes then", async () => {
     const { show, setNow } = await world(returned);
     expect(await show()).toMatchObject({
-      ...{ state: "returned", stage: "province-review", next: "province-review" },
-      ...{ due: returned.due, daysLeft: 5, returnReasons: returned.returnReasons },
+      state: "returned",
+      stage: "province-review",
+      next: "province-review",
+      due: returned.due,
+      daysLeft: 5,
+      returnReasons: returned.returnReasons,
       holder: { role: "officer", organisation: { name: "HTX Pô Kô" }, people: ["Y Hoa"] },
     });
     setNow("2022-10-11T02:00:00.000Z");
@@ -80,7 +91,9 @@ describe("a nomination for programs", () => {
 
   it("leads to its decision once there is one, and then to nothing more", async () => {
     const { show } = await world({
-      ...{ state: "closed", ending: "decided", decisionNumber: "178/QĐ-LMHTXVN" },
+      state: "closed",
+      ending: "decided",
+      decisionNumber: "178/QĐ-LMHTXVN",
     });
     const told = await show();
     expect(told.decision).toEqual({ number: "178/QĐ-LMHTXVN", path: "/verify/178/2022" });
@@ -132,7 +145,9 @@ describe("lists of nominations for programs", () => {
     setNow("2022-10-11T02:00:00.000Z");
     expect(await found({ overdue: "yes" })).toBe(1);
     expect((await list(signedIn("desk"))).items[0]).toMatchObject({
-      ...{ overdue: true, unreached: [], holder: { people: ["Y Hoa"] } },
+      overdue: true,
+      unreached: [],
+      holder: { people: ["Y Hoa"] },
     });
     expect((await list(signedIn("hoa"))).items[0]?.holder).not.toHaveProperty("people");
   });

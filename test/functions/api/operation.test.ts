@@ -47,7 +47,9 @@ const operations = [
 const ask = async (address: string, viewer = aViewer("officer"), method = "GET") => {
   const { pathname, searchParams } = new URL(address, "https://suyton.example/api/v1/");
   const { status, headers, body } = await answerApi(operations)({
-    ...{ method, path: pathname.slice(1).split("/"), query: searchParams },
+    method,
+    path: pathname.slice(1).split("/"),
+    query: searchParams,
     viewer: () => Promise.resolve(viewer.seats.length > 0 ? viewer : undefined),
   });
   return { status, headers, body: JSON.parse(String(body)) as unknown };

@@ -59,8 +59,14 @@ const registryFile = RegistryFile.parse({
   roles: [{ ...signingSeat, personId: "chu-tich", from: "2020-01-01" }],
   seasons: [
     {
-      ...{ id: "nam-2022", kind: "annual", name: "Năm 2022", year: 2022, campaignId: "phong-trao" },
-      ...{ opens: "2022-01-01", closes: "2022-12-31", awards: ["FLAG_VCA"] },
+      id: "nam-2022",
+      kind: "annual",
+      name: "Năm 2022",
+      year: 2022,
+      campaignId: "phong-trao",
+      opens: "2022-01-01",
+      closes: "2022-12-31",
+      awards: ["FLAG_VCA"],
     },
   ],
 });
@@ -74,7 +80,10 @@ const keptBack = {
 };
 const cancelledBefore = [
   {
-    ...{ by: "thu-ky", at: "2022-10-09T01:00:00.000Z", reason: "Nhầm danh sách", cast: 1 },
+    by: "thu-ky",
+    at: "2022-10-09T01:00:00.000Z",
+    reason: "Nhầm danh sách",
+    cast: 1,
     title: "Phiên trước",
   },
 ];
@@ -144,12 +153,21 @@ export const aDecidedSeason = async () => {
     aSession(
       {},
       {
-        ...{ id: sessionId, body: "council", bodyName: "Hội đồng", flagPlaces: 2 },
-        ...{ note: "Mỗi người chọn hai", agenda: ["Bình xét"], keptBack, cancelledBefore },
+        id: sessionId,
+        body: "council",
+        bodyName: "Hội đồng",
+        flagPlaces: 2,
+        note: "Mỗi người chọn hai",
+        agenda: ["Bình xét"],
+        keptBack,
+        cancelledBefore,
         electorate: [aVoter(1, [1]), ...[2, 3, 4, 5, 6].map((number) => aVoter(number))],
         candidates: nominees.map(({ id, nominee, dossierHash, visit }, at) =>
           aCandidate(at + 1, {
-            ...{ nominationId: id, name: nominee.name, dossierHash: dossierHash!, visit },
+            nominationId: id,
+            name: nominee.name,
+            dossierHash: dossierHash!,
+            visit,
           }),
         ),
       },
@@ -185,12 +203,16 @@ export const aDecidedSeason = async () => {
     at: now,
     by: "mailed-link",
     link: {
-      ...{ ...signingSeat, email: "chu-tich@vca.example" },
-      ...{ hash: digest("a link"), mailedAt: now },
+      ...signingSeat,
+      email: "chu-tich@vca.example",
+      hash: digest("a link"),
+      mailedAt: now,
     },
     draft: shownDraft(
       await composeDecision(world)(drafted, {
-        ...{ signer: { name: "Nguyễn Văn Ký" }, day: dayOf(now), mode: "draft" },
+        signer: { name: "Nguyễn Văn Ký" },
+        day: dayOf(now),
+        mode: "draft",
       }),
       digest,
     ).digest,
@@ -210,7 +232,12 @@ export const aDecidedSeason = async () => {
     VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
 
   return {
-    ...{ host, folder, world, sessionId, decisionId, verify },
+    host,
+    folder,
+    world,
+    sessionId,
+    decisionId,
+    verify,
     /** Every difference that a proof finds. */
     differences: async (asked = "01/QĐ-LMHTXVN/2022") => {
       const output = await verify(asked);
@@ -255,8 +282,15 @@ const toDecisionStage = async (
     after: { ...nomination, current: 1, visit, holder },
     events: [{ kind: "stage-opened", at, actor: { kind: "system" }, facts: { stage: "decision" } }],
     stage: {
-      ...{ nominationId: id, visit, kind: "signature", stage: "decision", holder, openedAt: at },
-      ...{ due: "2022-11-30T16:59:59.999Z", escalations: 0, version: 0 },
+      nominationId: id,
+      visit,
+      kind: "signature",
+      stage: "decision",
+      holder,
+      openedAt: at,
+      due: "2022-11-30T16:59:59.999Z",
+      escalations: 0,
+      version: 0,
     },
   });
 };

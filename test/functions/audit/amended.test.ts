@@ -26,7 +26,9 @@ const carryOut = async (wanted: Omit<WantedAmendment, "original" | "basis" | "as
   const { world, decisionId } = season;
   const { id } = wanted;
   await startAmendment(world)({
-    ...{ ...wanted, original: decisionId, basis: "khoản 1 Điều 96 Luật Thi đua, khen thưởng" },
+    ...wanted,
+    original: decisionId,
+    basis: "khoản 1 Điều 96 Luật Thi đua, khen thưởng",
     askedBy: "Thanh tra Liên minh",
   });
   const drafted = (await world.decisions.find(id))!;
@@ -42,11 +44,17 @@ const carryOut = async (wanted: Omit<WantedAmendment, "original" | "basis" | "as
 beforeAll(async () => {
   season = await aDecidedSeason();
   await carryOut({
-    ...{ id: correcting, act: "correct", nominationIds: [], reason: "Đánh máy nhầm tên." },
+    id: correcting,
+    act: "correct",
+    nominationIds: [],
+    reason: "Đánh máy nhầm tên.",
     changes: [{ nominationId: anId("n", 2), part: "name", to: "HTX số Hai" }],
   });
   await carryOut({
-    ...{ id: revoking, act: "revoke", changes: [], reason: "Kê khai gian dối thành tích." },
+    id: revoking,
+    act: "revoke",
+    changes: [],
+    reason: "Kê khai gian dối thành tích.",
     nominationIds: [anId("n", 1)],
   });
 }, 60_000);

@@ -12,21 +12,29 @@ import { anId } from "../../support/a-session.ts";
 const { session, result } = aCountedSession();
 const actor = { kind: "body", name: session.bodyName } as const;
 const submitted: NewEvent = {
-  ...{ kind: "submitted", at: "2022-10-01T01:00:00.000Z", actor: { kind: "system" } },
+  kind: "submitted",
+  at: "2022-10-01T01:00:00.000Z",
+  actor: { kind: "system" },
   facts: { version: "1", hash: "d".repeat(64) },
 };
 const told: NewEvent = {
-  ...{ at: session.closesAt, actor },
+  at: session.closesAt,
+  actor,
   ...announcedAs(session, result.candidates[0]!)!.event,
 };
 const withdrawn: NewEvent = {
-  ...{ kind: "withdrawn", at: "2022-10-12T01:00:00.000Z", actor: { kind: "system" }, facts: {} },
+  kind: "withdrawn",
+  at: "2022-10-12T01:00:00.000Z",
+  actor: { kind: "system" },
+  facts: {},
 };
 
 /** The first nominee's record, with these events in a chain that fits. */
 const differences = (events: readonly NewEvent[], of = session) => {
   const nomination = {
-    ...{ id: anId("n", 1), award: "FLAG_VCA", nominee: { name: "HTX số 1" } },
+    id: anId("n", 1),
+    award: "FLAG_VCA",
+    nominee: { name: "HTX số 1" },
   } as Nomination;
   const chain = linked({ id: nomination.id, eventCount: 0, chainHead: chainStart }, events, digest);
   const record: NominationRecord = {
@@ -104,7 +112,10 @@ describe("a result in the audit chain", () => {
   });
 
   const marked = (kind: "frozen" | "unfrozen", at: string): NewEvent => ({
-    ...{ kind, at, actor: { kind: "system" }, facts: {} },
+    kind,
+    at,
+    actor: { kind: "system" },
+    facts: {},
   });
   const early = "2022-10-11T01:00:00.000Z";
   const counted = (why: "frozen" | "no-quorum") => {

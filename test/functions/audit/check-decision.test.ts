@@ -19,8 +19,14 @@ const event = (kind: NominationEvent["kind"], at: string, facts = {}) =>
 /** What is wrong with a decision over the first nominee, or without it, by its chain. */
 const differences = (awardees: Decision["awardees"], events: NominationEvent[]) => {
   const decision = {
-    ...{ id: anId("d", 1), award: "FLAG_VCA", awardees, state: "issued", openedAt: drawnUp },
-    ...{ sessionId: session.id, tallyDigest: result.digest, date: "2022-11-05" },
+    id: anId("d", 1),
+    award: "FLAG_VCA",
+    awardees,
+    state: "issued",
+    openedAt: drawnUp,
+    sessionId: session.id,
+    tallyDigest: result.digest,
+    date: "2022-11-05",
     approval: { personId: "chu-tich", name: "Nguyễn Văn Ký", at: signed, by: "mailed-link" },
   } as Decision;
   const records = [{ nomination, events, dossiers: [], files: [], stages: [] } as NominationRecord];

@@ -9,8 +9,14 @@ import { aSession } from "../../support/a-session.ts";
 import { storedWorld } from "../../support/stored-world.ts";
 
 const regulation: VoteRegulation = {
-  ...{ id: "45-qd", number: "45/QĐ-LMHTXVN", issuer: "Liên minh", note: "-", from: "2022-12-01" },
-  ...{ bodies: ["cluster"], awards: ["FLAG_VCA"], changes: { passing: { percent: 90 } } },
+  id: "45-qd",
+  number: "45/QĐ-LMHTXVN",
+  issuer: "Liên minh",
+  note: "-",
+  from: "2022-12-01",
+  bodies: ["cluster"],
+  awards: ["FLAG_VCA"],
+  changes: { passing: { percent: 90 } },
 };
 const eased: VoteRegulation = { ...regulation, changes: { passing: { percent: 1 } } };
 let world: Awaited<ReturnType<typeof storedWorld>>;

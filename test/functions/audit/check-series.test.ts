@@ -4,9 +4,16 @@ import type { Decision } from "../../../schemas/decision.ts";
 import { anId } from "../../support/a-session.ts";
 
 const decision = (number: number, date = "2022-11-10"): Decision => ({
-  ...{ id: anId("d", number), seasonId: "nam-2022", award: "FLAG_VCA", year: 2022 },
+  id: anId("d", number),
+  seasonId: "nam-2022",
+  award: "FLAG_VCA",
+  year: 2022,
   awardees: [],
-  ...{ state: "published", number, date, resumed: true, openedAt: "2022-11-01T00:00:00.000Z" },
+  state: "published",
+  number,
+  date,
+  resumed: true,
+  openedAt: "2022-11-01T00:00:00.000Z",
   version: 5,
 });
 const given = [decision(1), decision(2), decision(3)];

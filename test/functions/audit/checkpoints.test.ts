@@ -55,7 +55,8 @@ const rewrite = async (
   }
   await season.tamper("work", keys.nomination(id), (item) => ({
     ...item,
-    ...{ eventCount: forged.length, chainHead: forged.at(-1)!.hash },
+    eventCount: forged.length,
+    chainHead: forged.at(-1)!.hash,
   }));
 };
 
@@ -176,7 +177,8 @@ describe("checkpoints", () => {
     const before = (await nominations.find(id))!;
     const at = "2022-10-20T03:00:06.000Z";
     await nominations.save({
-      ...{ before, after: before },
+      before,
+      after: before,
       events: [{ kind: "reminded", at, actor: { kind: "system" }, facts: {} }],
     });
     await Promise.all([1, 2, 3].map(() => sealHeads(season.world)()));

@@ -87,7 +87,10 @@ const withItsCode = async () => {
 const signedByAStranger = async () => {
   const { approval } = await decision();
   return signPdf({
-    ...{ pdf: await withItsCode(), signer: keyInMemory(), at: approval!.at, name: "Kẻ khác" },
+    pdf: await withItsCode(),
+    signer: keyInMemory(),
+    at: approval!.at,
+    name: "Kẻ khác",
     reason: `Ban hành Quyết định số 01/QĐ-LMHTXVN, đã được phê duyệt lúc ${approval!.at}`,
   });
 };

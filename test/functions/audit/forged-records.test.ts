@@ -35,11 +35,14 @@ const forge = async (change: (decision: Decision) => Partial<Decision>) => {
   const forged = { ...before, ...change(before) };
   const approval = forged.approval!;
   const paper = await composeDecision({ ...world, publicUrl: "" })(forged, {
-    ...{ signer: approval, day: dayOf(approval.at), mode: "draft" },
+    signer: approval,
+    day: dayOf(approval.at),
+    mode: "draft",
   });
   const draft = shownDraft(paper, digest).digest;
   await tamper("work", keys.decision(decisionId), (item) => ({
-    ...{ ...item, ...forged },
+    ...item,
+    ...forged,
     approval: { ...approval, draft },
   }));
 };
@@ -62,7 +65,9 @@ describe("a decision whose record was changed with every digest in it", () => {
     expect(text).not.toContain("HTX Kẻ Khác");
     const found = await season.differences();
     expect(found.map((one) => one.split(":")[0])).toEqual([
-      ...["awardees", "approval", `HTX Kẻ Khác (${anId("n", 1)})`],
+      "awardees",
+      "approval",
+      `HTX Kẻ Khác (${anId("n", 1)})`,
       "01/QĐ-LMHTXVN, all that is told of it",
     ]);
     expect(found[0]).toMatch(/record says .*HTX Kẻ Khác.* but it is .*HTX số 1/);

@@ -14,7 +14,9 @@ export const newNomination = async (
   { nominations }: { readonly nominations: Nominations },
   number: number,
   kept: Pick<AcceptedFile, "key" | "versionId" | "sha256"> = {
-    ...{ key: "k", versionId: "v", sha256: digest(anId("n", number)) },
+    key: "k",
+    versionId: "v",
+    sha256: digest(anId("n", number)),
   },
 ): Promise<Nomination> => {
   const id = anId("n", number);
@@ -24,18 +26,42 @@ export const newNomination = async (
   ] as const;
   const organisationId = `htx-${number}`;
   const file: AcceptedFile = {
-    ...{ id: anId("f", number), nominationId: id, slot: "achievement-report", name: "a.pdf" },
-    ...{ size: 5, receivedAt: at, state: "accepted", type: "pdf", mediaType: "application/pdf" },
-    ...{ pages: 1, removed: false, ...kept },
+    id: anId("f", number),
+    nominationId: id,
+    slot: "achievement-report",
+    name: "a.pdf",
+    size: 5,
+    receivedAt: at,
+    state: "accepted",
+    type: "pdf",
+    mediaType: "application/pdf",
+    pages: 1,
+    removed: false,
+    ...kept,
   };
   const drafted = await nominations.save({
     after: {
-      ...{ id, seasonId: "nam-2022", award: "FLAG_VCA", ownerId: organisationId, state: "draft" },
+      id,
+      seasonId: "nam-2022",
+      award: "FLAG_VCA",
+      ownerId: organisationId,
+      state: "draft",
       nominee: { kind: "collective", name: `HTX số ${number}`, organisationId },
-      ...{ allianceId: `lm-${number}`, province: `Tỉnh ${number}`, achievements: "Tốt" },
-      ...{ earlierAwards: "", route: [], current: 0, visit: 0, since: at, returnReasons: [] },
-      ...{ dossierVersion: 0, createdAt: at, updatedAt: at },
-      ...{ version: 0, eventCount: 0, chainHead: chainStart },
+      allianceId: `lm-${number}`,
+      province: `Tỉnh ${number}`,
+      achievements: "Tốt",
+      earlierAwards: "",
+      route: [],
+      current: 0,
+      visit: 0,
+      since: at,
+      returnReasons: [],
+      dossierVersion: 0,
+      createdAt: at,
+      updatedAt: at,
+      version: 0,
+      eventCount: 0,
+      chainHead: chainStart,
     },
     events: [{ kind: "drafted", at, actor, facts: {} }],
     files: [file],
@@ -55,8 +81,14 @@ export const newNomination = async (
     events: [...events, { kind: "stage-opened", at, actor, facts: { stage: "council-vote" } }],
     dossier,
     stage: {
-      ...{ nominationId: id, visit: 1, kind: "vote", stage: "council-vote", openedAt: at },
-      ...{ ...next, escalations: 0, version: 0 },
+      nominationId: id,
+      visit: 1,
+      kind: "vote",
+      stage: "council-vote",
+      openedAt: at,
+      ...next,
+      escalations: 0,
+      version: 0,
     },
   });
 };

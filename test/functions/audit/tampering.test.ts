@@ -28,7 +28,10 @@ afterAll(async () => {
 const sessionId = anId("s", 1);
 const box = boxKeys(sessionId, 1);
 const ballotOf = (answers: Ballot["answers"]): Ballot => ({
-  ...{ sessionId, round: 1, receipt: "ZZZZZZZZZZZZZZZZ", answers },
+  sessionId,
+  round: 1,
+  receipt: "ZZZZZZZZZZZZZZZZ",
+  answers,
 });
 const all = (choice: "agree" | "disagree") =>
   [1, 2, 3].map((number) => ({ nominationId: anId("n", number), choice }));
@@ -153,7 +156,9 @@ describe("a marker", () => {
 
   it("of a stranger is seen", async () => {
     await season.tamper("ballots", box.marker("voter-9"), () => ({
-      ...{ sessionId, round: 1, personId: "voter-9" },
+      sessionId,
+      round: 1,
+      personId: "voter-9",
     }));
     expect(await season.differences()).toEqual(
       expect.arrayContaining([
@@ -392,8 +397,10 @@ describe("an archived PDF", () => {
 
   it("signed by another key is seen", async () => {
     const bytes = await signPdf({
-      ...{ pdf: await bytesOf(), signer: keyInMemory(3072) },
-      ...{ at: "2022-10-20T03:00:00.000Z", name: "Kẻ khác" },
+      pdf: await bytesOf(),
+      signer: keyInMemory(3072),
+      at: "2022-10-20T03:00:00.000Z",
+      name: "Kẻ khác",
       reason: "Quyết định số 01/QĐ-LMHTXVN, 2022-10-20T03:00:00.000Z",
     });
     await replaced(bytes, true);
@@ -405,7 +412,8 @@ describe("an archived PDF", () => {
 
   it("signed by the system for another decision is seen", async () => {
     const bytes = await season.world.sign({
-      ...{ bytes: await bytesOf(), at: "2022-10-20T03:00:00.000Z" },
+      bytes: await bytesOf(),
+      at: "2022-10-20T03:00:00.000Z",
       reason: "Ban hành Quyết định số 02/QĐ-LMHTXVN, 2022-10-21T03:00:00.000Z",
     });
     await replaced(bytes, true);

@@ -10,8 +10,11 @@ type Fields = Readonly<Record<string, string>>;
 
 /** What a unit fills in, as a browser would post it. */
 export const registering = {
-  ...{ titles: "FLAG_VCA", position: "Giám đốc" },
-  ...{ "name-0": "Doanh thu cả năm", "unit-0": "triệu đồng", "figure-0": "2.500" },
+  titles: "FLAG_VCA",
+  position: "Giám đốc",
+  "name-0": "Doanh thu cả năm",
+  "unit-0": "triệu đồng",
+  "figure-0": "2.500",
 } as const;
 
 /** Opens the registration for 2022 in January, until the end of February, and lets units register. */
@@ -24,8 +27,10 @@ export const aCampaign = async (world: StoredWorld) => {
   const [year] = await world.registry.campaignYears();
   const at = (who: string, unit: string, fields?: Fields, query = "") =>
     visitBy(signedIn(who), {
-      ...{ path: `/campaigns/${year!.id}/units/${unit}`, query: new URLSearchParams(query) },
-      ...{ method: fields ? "POST" : "GET", params: { campaign: year!.id, unit } },
+      path: `/campaigns/${year!.id}/units/${unit}`,
+      query: new URLSearchParams(query),
+      method: fields ? "POST" : "GET",
+      params: { campaign: year!.id, unit },
       form: new URLSearchParams(fields),
     });
   return {

@@ -29,10 +29,19 @@ const person = (at: number, position?: string) =>
   awardee(at, { kind: "individual", name: `Ông ${at}`, ...(position && { position }) });
 
 const aDecision = (more: Partial<Decision> = {}): Decision => ({
-  ...{ id: anId("d", 1), seasonId: "nam-2022", award: "FLAG_VCA", year: 2022, version: 3 },
+  id: anId("d", 1),
+  seasonId: "nam-2022",
+  award: "FLAG_VCA",
+  year: 2022,
+  version: 3,
   awardees: [awardee(1), awardee(2)],
-  ...{ state: "numbered", number: 5, date: "2023-01-08", chainHead: "c".repeat(64) },
-  ...{ tallyDigest: "a".repeat(64), resumed: true, openedAt: "2022-12-30T03:00:00.000Z" },
+  state: "numbered",
+  number: 5,
+  date: "2023-01-08",
+  chainHead: "c".repeat(64),
+  tallyDigest: "a".repeat(64),
+  resumed: true,
+  openedAt: "2022-12-30T03:00:00.000Z",
   ...more,
 });
 
@@ -42,14 +51,14 @@ const paperOf = (
 ) =>
   DecisionPaper.parse(
     decisionPaper({
-      ...{ decision: aDecision(more), season: { kind: facts.kind ?? "annual" } },
-      ...{
-        organisations: [],
-        council: undefined,
-        signer: { name: "Nguyễn Văn Ký" },
-        day: "2023-01-08",
-      },
-      ...{ mode: "mock", publicUrl: "https://suyton.example" },
+      decision: aDecision(more),
+      season: { kind: facts.kind ?? "annual" },
+      organisations: [],
+      council: undefined,
+      signer: { name: "Nguyễn Văn Ký" },
+      day: "2023-01-08",
+      mode: "mock",
+      publicUrl: "https://suyton.example",
       ...facts,
     }),
   );
@@ -57,7 +66,11 @@ const paperOf = (
 describe("the text of a decision", () => {
   it("carries number, date, address and digests once it is issued", () => {
     expect(paperOf()).toMatchObject({
-      ...{ mode: "mock", number: 5, date: "2023-01-08", code: "QĐ-LMHTXVN", place: "Hà Nội" },
+      mode: "mock",
+      number: 5,
+      date: "2023-01-08",
+      code: "QĐ-LMHTXVN",
+      place: "Hà Nội",
       verifyUrl: "https://suyton.example/verify/5/2023",
       audit: { tally: "a".repeat(64), chain: "c".repeat(64) },
     });
@@ -161,10 +174,17 @@ describe("the text of a decision", () => {
       paperOf({
         awardees: Array.from({ length: 7 }, (_, at) => of(at + 1)),
         amends: {
-          ...{ act: "revoke", decisionId: anId("d", 2), number: 4, date: "2022-12-01" },
-          ...{ subject: "Về việc tặng Cờ thi đua", changes: [], whole: false },
+          act: "revoke",
+          decisionId: anId("d", 2),
+          number: 4,
+          date: "2022-12-01",
+          subject: "Về việc tặng Cờ thi đua",
+          changes: [],
+          whole: false,
           lines: Array.from({ length: 7 }, (_, at) => ({ name: `HTX số ${at + 1}` })),
-          ...{ reason: "Kê khai gian dối", basis: "Điều 8 Quy chế", askedBy: "Liên minh HTX tỉnh" },
+          reason: "Kê khai gian dối",
+          basis: "Điều 8 Quy chế",
+          askedBy: "Liên minh HTX tỉnh",
         },
       });
     expect(revoked(awardee).appendix).toMatchObject({ columns: { name: "Tên tập thể" } });
@@ -217,8 +237,14 @@ describe("what a decision is based on", () => {
 
   it("cites by its number what was entered by hand and counted in the vote", () => {
     const regulation: VoteRegulation = {
-      ...{ id: "45-qd", number: "45/QĐ-LMHTXVN", issuer: "Liên minh", from: "2023-01-01" },
-      ...{ note: "-", bodies: ["council"], awards: ["MERIT_BCH"], changes: { rounds: 1 } },
+      id: "45-qd",
+      number: "45/QĐ-LMHTXVN",
+      issuer: "Liên minh",
+      from: "2023-01-01",
+      note: "-",
+      bodies: ["council"],
+      awards: ["MERIT_BCH"],
+      changes: { rounds: 1 },
     };
     const bases = basesFor("2023-01-10", { ...council, regulations: [regulation] });
     expect(bases).toContain("Căn cứ Quyết định số 45/QĐ-LMHTXVN của Liên minh");

@@ -12,7 +12,10 @@ import { storedWorld } from "../../support/stored-world.ts";
 
 /** The chairman's approval, by his mailed link. */
 export const anApproval = (at: Instant): Approval => ({
-  ...{ personId: "chu-tich", name: "Nguyễn Văn Ký", at, by: "mailed-link" },
+  personId: "chu-tich",
+  name: "Nguyễn Văn Ký",
+  at,
+  by: "mailed-link",
   link: { ...signingSeat, email: "chutich@vca.example", hash: "a".repeat(64), mailedAt: at },
   draft: "d".repeat(64),
 });
@@ -30,9 +33,14 @@ export const decisionWorld = async (through?: Through) => {
     const id = anId("n", count);
     const holder = { role: "chairman" as const, organisationId: nationalAllianceId };
     const nomination = aWaiting(now, ["decision"], {
-      ...{ id, seasonId: "dot-xuat", ownerId: "htx-quy-anh", allianceId: "lm-lam-dong", holder },
+      id,
+      seasonId: "dot-xuat",
+      ownerId: "htx-quy-anh",
+      allianceId: "lm-lam-dong",
+      holder,
       nominee: { kind: "collective", name: `HTX số ${count}`, organisationId: "htx-quy-anh" },
-      ...{ province: "Lâm Đồng", achievements: "" },
+      province: "Lâm Đồng",
+      achievements: "",
       ...more,
     });
     return world.nominations.save({
@@ -47,9 +55,14 @@ export const decisionWorld = async (through?: Through) => {
     count += 1;
     const id = anId("d", count);
     await startDecision(world)({
-      ...{ id, seasonId: "dot-xuat", award: "FLAG_VCA" },
+      id,
+      seasonId: "dot-xuat",
+      award: "FLAG_VCA",
       awardees: nominations.map(({ id: nominationId, nominee, province }) => ({
-        ...{ nominationId, nominee, organisationName: nominee.name, province },
+        nominationId,
+        nominee,
+        organisationName: nominee.name,
+        province,
       })),
     });
     return found(id);

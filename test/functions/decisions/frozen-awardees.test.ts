@@ -22,7 +22,9 @@ const frame = { language: "vi", path: "/sign", nonce: "n0nce", mock: true } as c
 const sign = async (fields?: Record<string, string>) => {
   const token = world.signToken();
   const reply = await signDecision(world)({
-    ...{ token, method: fields ? "POST" : "GET", form: new URLSearchParams(fields ?? {}) },
+    token,
+    method: fields ? "POST" : "GET",
+    form: new URLSearchParams(fields ?? {}),
     frame: { ...frame, path: `/sign/${token}` },
   });
   const page = parse(typeof reply.body === "string" ? reply.body : "");
@@ -58,7 +60,10 @@ describe("a decision that names somebody who is frozen", () => {
     expect((await sign({ action: "sign", shown: before })).status).toBe(409);
     expect((await world.found(id)).state).toBe("waiting");
     const desk = await showDecision(world)({
-      ...{ frame, viewer: signedIn("desk"), params: { id }, query: new URLSearchParams() },
+      frame,
+      viewer: signedIn("desk"),
+      params: { id },
+      query: new URLSearchParams(),
     });
     expect(parse(String(desk.body)).textContent).toContain("Dự thảo này chưa ký được");
 
@@ -83,7 +88,9 @@ describe("a decision that names somebody who is frozen", () => {
     await freezeNow(world, frozen.id);
     const gather = (number: number) =>
       gatherDecision(world)({
-        ...{ id: anId("d", 700 + number), seasonId: "dot-xuat", award: "FLAG_VCA" },
+        id: anId("d", 700 + number),
+        seasonId: "dot-xuat",
+        award: "FLAG_VCA",
         actor: { kind: "system" },
       });
     const named = async (number: number) =>
@@ -105,7 +112,10 @@ describe("a decision that names somebody who is frozen", () => {
     await freezeNow(world, frozen.id);
     const gather = (id: string) =>
       gatherDecision(world)({
-        ...{ id, seasonId: "dot-xuat", award: "FLAG_VCA", actor: { kind: "system" } },
+        id,
+        seasonId: "dot-xuat",
+        award: "FLAG_VCA",
+        actor: { kind: "system" },
       });
     expect(await gather(anId("d", 711))).toBe("drafted");
     const drawn = (await world.found(anId("d", 711))).awardees.map((one) => one.nominationId);
@@ -121,7 +131,9 @@ describe("a decision that names somebody who is frozen", () => {
     const id = await drafted();
     await freezeNow(world, nominations[0]!.id);
     await endDecision(world)(id, {
-      ...{ at: "2022-11-10T04:00:00.000Z", why: "by-desk", reason: "Có hồ sơ tạm dừng." },
+      at: "2022-11-10T04:00:00.000Z",
+      why: "by-desk",
+      reason: "Có hồ sơ tạm dừng.",
       by: { kind: "system" },
     });
     const { items: undecided } = await undecidedFrom(world)("dot-xuat");

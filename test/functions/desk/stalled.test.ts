@@ -122,7 +122,10 @@ describe("a decision that nobody has drawn up", () => {
     expect(stalled).not.toContain(signer);
     const id = anId("d", 3);
     await gatherDecision(world)({
-      ...{ id, seasonId: "dot-xuat", award: "MERIT_CHAIR", actor: { kind: "system" } },
+      id,
+      seasonId: "dot-xuat",
+      award: "MERIT_CHAIR",
+      actor: { kind: "system" },
     });
     const { due } = await world.nomination(3);
     expect([due, (await world.stage(3)).due]).toEqual(

@@ -42,7 +42,12 @@ describe("pasted text", () => {
     ...Array.from({ length: 0x3001 }, (_, code) => String.fromCodePoint(code)).filter((one) =>
       /[\p{Cc}\p{Z}]/u.test(one),
     ),
-    ...["\u180e", "\u200b", "\u2063", "\u2800", "\u3164", "\ufeff"],
+    "\u180e",
+    "\u200b",
+    "\u2063",
+    "\u2800",
+    "\u3164",
+    "\ufeff",
   ];
 
   it.each([

@@ -15,7 +15,12 @@ afterEach(() => world.close());
 const heir = (id: string, from: string, ...predecessors: string[]) =>
   world.registry.merge(
     {
-      ...{ id, kind: "provincial-alliance", name: id, province: id, from, predecessors },
+      id,
+      kind: "provincial-alliance",
+      name: id,
+      province: id,
+      from,
+      predecessors,
       sample: false,
     },
     { actor: { kind: "system" }, facts: {} },

@@ -6,9 +6,16 @@ import { aDraft, anAcceptedFile, flagPapers } from "../../support/a-nomination.t
 
 const flag = aDraft({ achievements: "Doanh thu tăng 20 %" });
 const refused = (slot: DossierFile["slot"]): DossierFile => ({
-  ...{ id: "f-00000000000000zz", nominationId: flag.id, slot, name: "a.doc", size: 1 },
-  ...{ receivedAt: "2022-10-03T03:00:00.000Z", removed: false },
-  ...{ state: "refused", reason: "legacy-word", details: [] },
+  id: "f-00000000000000zz",
+  nominationId: flag.id,
+  slot,
+  name: "a.doc",
+  size: 1,
+  receivedAt: "2022-10-03T03:00:00.000Z",
+  removed: false,
+  state: "refused",
+  reason: "legacy-word",
+  details: [],
 });
 const stateOf = (nomination: Nomination, files: readonly DossierFile[], slot: string) =>
   checklist({ nomination, files }).slots.find((entry) => entry.slot === slot)?.state;

@@ -39,23 +39,35 @@ describe("the award history of a nominee", () => {
 
 it("a medal that was granted three mergers ago is found, and not granted again", async () => {
   const unit = (id: string, ...predecessors: string[]) => ({
-    ...{ id, kind: "cooperative" as const, name: id, province: "Gia Lai", from: "2001-01-01" },
+    id,
+    kind: "cooperative" as const,
+    name: id,
+    province: "Gia Lai",
+    from: "2001-01-01",
     predecessors,
   });
   const registry = registryInMemory({
     organisations: [
-      ...[unit("a"), unit("b", "a"), unit("c", "b", "x"), unit("d", "c"), unit("e", "d", "e")],
+      unit("a"),
+      unit("b", "a"),
+      unit("c", "b", "x"),
+      unit("d", "c"),
+      unit("e", "d", "e"),
       unit("f", "e"),
     ],
     pastAwards: [{ ...past("MEDAL_COOP", "Nguyễn  Văn A", 2003), organisationId: "a" }],
   });
   const found = await pastAwardsOf({ registry })({
-    ...{ kind: "individual", name: "Nguyễn Văn A", organisationId: "f" },
+    kind: "individual",
+    name: "Nguyễn Văn A",
+    organisationId: "f",
   });
   const obstacles = eligibility(
     {
       season: { opens: "2022-01-01", closes: "2022-12-31", awards: ["MEDAL_COOP"], year: 2022 },
-      ...{ campaign: { from: "2021-01-01" }, award: "MEDAL_COOP", pastAwards: found },
+      campaign: { from: "2021-01-01" },
+      award: "MEDAL_COOP",
+      pastAwards: found,
       nominee: { kind: "individual" },
     },
     "2022-06-01",

@@ -32,7 +32,9 @@ it("a nomination shows what its unit pledged beside what it says to have reached
   const id = anId("n", 1);
   const post = (fields: Readonly<Record<string, string>>) =>
     visitBy(signedIn("hoa"), {
-      ...{ method: "POST", params: { id }, form: new URLSearchParams(fields) },
+      method: "POST",
+      params: { id },
+      form: new URLSearchParams(fields),
     });
   await startNomination(world)(post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
   await scoreSelf(world)(post({ [`reached-${criteria[0]?.id}`]: "10 HTX, 2 liên hiệp" }));

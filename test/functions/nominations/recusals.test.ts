@@ -117,10 +117,13 @@ describe("a review of the own matter", () => {
     const nomination = await world.nomination(1);
     const actor = { kind: "person", role: "officer", organisationId: "htx-po-ko" } as const;
     await world.nominations.save({
-      ...{ before: nomination, after: nomination },
+      before: nomination,
+      after: nomination,
       events: [
         {
-          ...{ kind: "described", at: world.clock.now(), facts: {} },
+          kind: "described",
+          at: world.clock.now(),
+          facts: {},
           actor: { ...actor, personId: "lan" },
         },
       ],

@@ -13,7 +13,12 @@ beforeAll(async () => {
 afterAll(() => world.close());
 
 const aMail = (id: string): Mail => ({
-  ...{ id, kind: "reminder", subject: "Nhắc", text: "Nhắc.", html: "<p>Nhắc.</p>", about: [] },
+  id,
+  kind: "reminder",
+  subject: "Nhắc",
+  text: "Nhắc.",
+  html: "<p>Nhắc.</p>",
+  about: [],
   to: { personId: "lan", name: "Lan", email: "lan@kontum.example" },
 });
 const kept = (id: string) => dynamoWorkTable(product.tables.work).get(MailRecord, keys.mail(id));

@@ -18,7 +18,8 @@ import { pageOf } from "../../support/page-reader.ts";
 
 const seasons = invented.seasons.map((one) => ({ ...one, daysPublished: 5 }));
 const appraised = (...stages: StageName[]): Partial<Nomination> => ({
-  ...{ seasonId: "nam-2022", holder: { role: "desk", organisationId: "lien-minh-htx-viet-nam" } },
+  seasonId: "nam-2022",
+  holder: { role: "desk", organisationId: "lien-minh-htx-viet-nam" },
   route: stages.map((name) => ({ name, secondsToAnswer: 1000 })),
 });
 
@@ -41,8 +42,11 @@ const aPhone = (number = 1) => {
   return async (fields?: Fields) => {
     const reply: Reply = await objectToNominee(world)(
       aVisit({
-        ...{ path, params: { nomination: anId("n", number) }, cookies: { ...cookies } },
-        ...{ method: fields ? "POST" : "GET", form: new URLSearchParams(fields) },
+        path,
+        params: { nomination: anId("n", number) },
+        cookies: { ...cookies },
+        method: fields ? "POST" : "GET",
+        form: new URLSearchParams(fields),
       }),
     );
     for (const { name, value } of reply.cookies ?? []) cookies[name] = value;
@@ -64,8 +68,10 @@ const answer = async (fields?: Fields) =>
   pageOf(
     await answerObjections(world)(
       visitBy(signedIn("desk"), {
-        ...{ path: "/desk/nominations/1/objections", params: { id: anId("n", 1) } },
-        ...{ method: fields ? "POST" : "GET", form: new URLSearchParams(fields) },
+        path: "/desk/nominations/1/objections",
+        params: { id: anId("n", 1) },
+        method: fields ? "POST" : "GET",
+        form: new URLSearchParams(fields),
       }),
     ),
   );
@@ -111,7 +117,8 @@ describe("an objection", () => {
 
     const board = pageOf(await showDesk(world)(visitBy(signedIn("desk"), { path: "/desk" })));
     expect(board.links).toContainEqual({
-      ...{ text: "HTX Pô Kô", href: `/desk/nominations/${anId("n", 1)}/objections` },
+      text: "HTX Pô Kô",
+      href: `/desk/nominations/${anId("n", 1)}/objections`,
     });
     expect(await approve()).toBe(409);
     expect(await looked("hoa")).toContain("Hồ sơ đang tạm dừng xét");
@@ -174,7 +181,9 @@ describe("an objection", () => {
     await object();
     const before = await world.nomination(1);
     await world.nominations.save({
-      ...{ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] },
+      before,
+      after: { ...before, state: "closed", ending: "withdrawn" },
+      events: [],
     });
     expect(await published()).toContain("Hiện không có đề nghị nào");
     await answer({ shown: "1", finding: "vague" });

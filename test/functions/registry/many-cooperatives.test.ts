@@ -47,14 +47,22 @@ const cooperatives = (first: number, count: number) => {
   const numbers = Array.from({ length: count }, (_, at) => four(first + at));
   return RegistryFile.parse({
     organisations: numbers.map((at) => ({
-      ...{ id: `htx-${at}`, kind: "cooperative", name: `HTX Măng Đen ${at}`, from },
+      id: `htx-${at}`,
+      kind: "cooperative",
+      name: `HTX Măng Đen ${at}`,
+      from,
       province: "Kon Tum",
     })),
     people: numbers.map((at) => ({
-      ...{ id: `y-${at}`, name: `Y ${at} Lụa`, email: `y${at}@mang-den.example` },
+      id: `y-${at}`,
+      name: `Y ${at} Lụa`,
+      email: `y${at}@mang-den.example`,
     })),
     roles: numbers.map((at) => ({
-      ...{ role: "officer", organisationId: `htx-${at}`, personId: `y-${at}`, from },
+      role: "officer",
+      organisationId: `htx-${at}`,
+      personId: `y-${at}`,
+      from,
     })),
   });
 };
@@ -77,7 +85,8 @@ const campaign = "c-0000000000000001";
 const late = (search: string) =>
   admitLate(world)(
     visitBy(signedIn("desk"), {
-      ...{ params: { campaign }, query: new URLSearchParams(`q=${search}`) },
+      params: { campaign },
+      query: new URLSearchParams(`q=${search}`),
     }),
   );
 
@@ -155,7 +164,9 @@ describe("the registry's pages, whatever the number of cooperatives", () => {
       { people: [{ id: "y-mai", name: "Y Mai", email: "mai@mang-den.example" }] },
     );
     const form = new URLSearchParams({
-      ...{ kind: "cooperative", name: "Hợp tác xã Măng Đen 0007", province: "Kon Tum" },
+      kind: "cooperative",
+      name: "Hợp tác xã Măng Đen 0007",
+      province: "Kon Tum",
       reason: "Bổ sung danh sách",
     });
     const pages = {

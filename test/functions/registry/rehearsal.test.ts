@@ -6,8 +6,14 @@ import { aSession } from "../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../support/a-session-with-results.ts";
 
 const by = (changes: RuleChange): VoteRegulation => ({
-  ...{ id: "45-qd", number: "45/QĐ-LMHTXVN", issuer: "Liên minh", note: "-", from: "2030-01-01" },
-  ...{ bodies: ["cluster"], awards: ["FLAG_VCA"], changes },
+  id: "45-qd",
+  number: "45/QĐ-LMHTXVN",
+  issuer: "Liên minh",
+  note: "-",
+  from: "2030-01-01",
+  bodies: ["cluster"],
+  awards: ["FLAG_VCA"],
+  changes,
 });
 const told = (session: Session, changes: RuleChange) =>
   differencesIn(session, by(changes)).map(({ then, now }) => [
@@ -64,7 +70,10 @@ it("a tie that met again goes to the chair, and rounds that followed another tie
   ]);
   const [first] = chaired.candidates;
   const chairDecision = {
-    ...{ by: "an", name: "An", at: "2022-10-17T01:00:00.000Z", reason: "Lần đầu." },
+    by: "an",
+    name: "An",
+    at: "2022-10-17T01:00:00.000Z",
+    reason: "Lần đầu.",
     chosen: [first?.nominationId ?? ""],
   };
   expect(told({ ...chaired, chairDecision }, { passing: { percent: 90 } })).toEqual([]);

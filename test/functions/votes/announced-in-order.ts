@@ -14,7 +14,10 @@ const { session: counted, ballots, found } = aCountedSession();
 export const asCast = { ballots, markers: found.markers };
 const key = { round: 1, publicKey: "p", wrappedKey: "w" };
 const session: Session = {
-  ...{ ...counted, state: "open", results: [], keys: [key] },
+  ...counted,
+  state: "open",
+  results: [],
+  keys: [key],
   candidates: counted.candidates.map((one, at) => ({ ...one, appraisedScore: 90 - at })),
 };
 /** A nomination that is still before the body. */
@@ -35,7 +38,10 @@ export const announcedInOrder = async (cast: readonly Ballot[], markers: readonl
         sealed: () =>
           Promise.resolve(
             cast.map(({ sessionId, round }, at) => ({
-              ...{ sessionId, round, id: `b-${at}`, envelope: String(at) },
+              sessionId,
+              round,
+              id: `b-${at}`,
+              envelope: String(at),
             })),
           ),
       },
@@ -44,7 +50,8 @@ export const announcedInOrder = async (cast: readonly Ballot[], markers: readonl
         open: (sealed) =>
           Promise.resolve({
             ballots: sealed.map(({ envelope }) => cast[Number(envelope)]!),
-            ...{ refused: 0, stamped: true },
+            refused: 0,
+            stamped: true,
           }),
       },
       ballotSealer: { code: entryCode },
@@ -61,9 +68,15 @@ export const announcedInOrder = async (cast: readonly Ballot[], markers: readonl
   )(session, 1);
   const announced: Session = { ...session, state: "announced", results: [result] };
   const minutes = minutesOf({
-    ...{ session: announced, voted: new Set(markers), names: new Map(), units: new Map() },
+    session: announced,
+    voted: new Set(markers),
+    names: new Map(),
+    units: new Map(),
     chair: undefined,
-    ...{ leaderId: undefined, place: "Hà Nội", mode: "mock", publicUrl: "https://a.example" },
+    leaderId: undefined,
+    place: "Hà Nội",
+    mode: "mock",
+    publicUrl: "https://a.example",
   });
   return { announced, minutes, shuffles };
 };

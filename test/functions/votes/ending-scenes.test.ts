@@ -19,7 +19,10 @@ const ended = (
   round = session.round,
 ) => {
   const { candidates, present, mayVote, quorum, quorate } = tally({
-    ...{ session, round, day, gone: new Set<string>() },
+    session,
+    round,
+    day,
+    gone: new Set<string>(),
     ballots: ballots.map((choices) => ({
       answers: choices.map((choice, at) => ({ nominationId: anId("n", at + 1), choice })),
     })),

@@ -93,7 +93,9 @@ describe("a frozen nominee", () => {
     expect(await world.steps.draft(council)).toEqual(drafted);
     const { items: all } = await world.decisions.ofSeasonFrom("nam-2022", 100);
     const summary = all.map(({ state, cancelled, awardees }) => [
-      ...[state, cancelled?.why, awardees.map(({ nominationId }) => nominationId)],
+      state,
+      cancelled?.why,
+      awardees.map(({ nominationId }) => nominationId),
     ]);
     expect(summary.toSorted()).toEqual([
       ["cancelled", "frozen", [id(3)]],
@@ -115,13 +117,18 @@ describe("a frozen nominee", () => {
     const [undecided, ...others] = (await undecidedFrom(world)("nam-2022")).items;
     expect([undecided?.nomination.id, others]).toEqual([id(3), []]);
     const gathering = {
-      ...{ id: anId("d", 900), seasonId: "nam-2022", award: "FLAG_VCA" as const },
-      ...{ actor: { kind: "system" as const }, before: undecided?.before?.id },
+      id: anId("d", 900),
+      seasonId: "nam-2022",
+      award: "FLAG_VCA" as const,
+      actor: { kind: "system" as const },
+      before: undecided?.before?.id,
     };
     expect(await gatherDecision(world)(gathering)).toBe("drafted");
     const [counted] = (await world.session(2)).results;
     expect(await world.decisions.find(anId("d", 900))).toMatchObject({
-      ...{ sessionId: anId("s", 2), tallyDigest: counted?.digest, state: "waiting" },
+      sessionId: anId("s", 2),
+      tallyDigest: counted?.digest,
+      state: "waiting",
       awardees: [{ nominationId: id(3) }],
     });
   });

@@ -26,8 +26,14 @@ const openBox = async () => {
   const sessionId = anId("s", ++number);
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 5, cast: 0 });
   const mandate = (memberId: string, deputyId: string): Mandate => ({
-    ...{ sessionId, round: 1, id: systemRandom.receipt().toLowerCase(), memberId, deputyId },
-    ...{ name: "Người Thay", position: "Phó ban", email: `${deputyId}@vca.example` },
+    sessionId,
+    round: 1,
+    id: systemRandom.receipt().toLowerCase(),
+    memberId,
+    deputyId,
+    name: "Người Thay",
+    position: "Phó ban",
+    email: `${deputyId}@vca.example`,
     recusedFrom: [],
   });
   return {
@@ -52,14 +58,15 @@ const openBox = async () => {
 };
 
 const scan = {
-  ...{
-    id: anId("f", 1),
-    name: "y-kien.pdf",
-    size: 9,
-    type: "pdf" as const,
-    mediaType: "application/pdf",
-  },
-  ...{ sha256: "a".repeat(64), pages: 1, key: "dossiers/x", versionId: "v" },
+  id: anId("f", 1),
+  name: "y-kien.pdf",
+  size: 9,
+  type: "pdf" as const,
+  mediaType: "application/pdf",
+  sha256: "a".repeat(64),
+  pages: 1,
+  key: "dossiers/x",
+  versionId: "v",
 };
 const written: CastFor = { by: "written", scan, enteredBy: "desk" };
 const deputy = (deputyId: string): CastFor => ({ by: "deputy", deputyId });

@@ -84,7 +84,8 @@ describe("a member's role that passes on while a session is open", () => {
     // Whoever takes it over learns whether a ballot was cast for it: nobody arranges that alone.
     const alone = await handOverRole(world)(
       visitBy(admin, {
-        ...{ method: "POST", path: "/registry/roles/lm-kon-tum/cluster-voter" },
+        method: "POST",
+        path: "/registry/roles/lm-kon-tum/cluster-voter",
         params: { organisation: "lm-kon-tum", role: "cluster-voter" },
         form: new URLSearchParams({ from: "an-kon-tum", name: "Bình", email: binh, reason: "" }),
       }),
@@ -111,7 +112,8 @@ describe("a member's role that passes on while a session is open", () => {
     const listed = await world.session(1);
     const answers: Answer[] = [{ nominationId: anId("n", 2), choice: "agree" }];
     const dropped = await dropBallot(world)(listed, listed.electorate[0]!, {
-      ...{ answers, receipt: "2".repeat(16) },
+      answers,
+      receipt: "2".repeat(16),
       mail: () => world.mails[0]!,
     });
     expect(dropped).toEqual({ outcome: "seat-passed" });
@@ -135,7 +137,10 @@ describe("a member's role that passes on while a session is open", () => {
   it("ends the deputy of the person before, with words, and shows neither of them", async () => {
     const token = world.ballotToken("an-dak-lak");
     const visit = linkVisit(token, {
-      ...{ step: "name", name: "Thay", position: "Phó", email: deputy },
+      step: "name",
+      name: "Thay",
+      position: "Phó",
+      email: deputy,
     });
     const named = await nameDeputyRoute(world)(visit);
     expect(named.status).toBe(303);
@@ -176,8 +181,14 @@ describe("a member's role that passes on while a session is open", () => {
     const { checks } = await recountSession(world)(session.id, []);
     expect(checks.slice(0, -1).flatMap(({ differences }) => differences)).toEqual([]);
     const facts = {
-      ...{ session, voted: new Set<string>(), names: new Map(), units: new Map() },
-      ...{ chair: undefined, leaderId: undefined, place: "Đà Lạt", mode: "mock" as const },
+      session,
+      voted: new Set<string>(),
+      names: new Map(),
+      units: new Map(),
+      chair: undefined,
+      leaderId: undefined,
+      place: "Đà Lạt",
+      mode: "mock" as const,
     };
     const minutes = minutesOf({ ...facts, publicUrl: "https://suyton.example" });
     expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual(
@@ -220,10 +231,17 @@ describe("a seat whose next holder may not vote for it", () => {
   ])("stays where it is, in words, when that person %s", async (_when, email, province, why) => {
     const seats = ["lm-kon-tum", "lm-gia-lai"];
     await world.registry.load({
-      ...{ organisations: [], clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+      organisations: [],
+      clusters: [],
+      campaigns: [],
+      seasons: [],
+      pastAwards: [],
       people: [{ id: "ca-hai", name: "Cả", email: "ca@hai.example" }],
       roles: seats.map((organisationId) => ({
-        ...{ role: "reviewer", organisationId, personId: "ca-hai", from: "2020-01-01" },
+        role: "reviewer",
+        organisationId,
+        personId: "ca-hai",
+        from: "2020-01-01",
       })),
     });
     const token = world.ballotToken(`an-${province}`);
@@ -240,12 +258,18 @@ describe("a seat whose next holder may not vote for it", () => {
       ["lam-dong", "hai@kon-tum.example", "phiếu không còn kín"],
     ] as const) {
       await world.registry.load({
-        ...{ organisations: [], clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+        organisations: [],
+        clusters: [],
+        campaigns: [],
+        seasons: [],
+        pastAwards: [],
         people: [{ id: email.slice(0, 3), name: email, email }],
         roles: [
           {
-            ...{ role: "reviewer", organisationId: "lm-kon-tum" },
-            ...{ personId: email.slice(0, 3), from: "2020-01-01" },
+            role: "reviewer",
+            organisationId: "lm-kon-tum",
+            personId: email.slice(0, 3),
+            from: "2020-01-01",
           },
         ],
       });

@@ -63,8 +63,12 @@ it("gives a vote back with the seat, and takes its deputy away", async () => {
   expect(await exchange("lan", "minh")).toBe("done");
   expect((await cast("lan")).outcome).toBe("seat-passed");
   const named = {
-    ...{ ...place, id: "a".repeat(16), memberId: "minh", deputyId: "an" },
-    ...{ ...person("an"), position: "Phó ban" },
+    ...place,
+    id: "a".repeat(16),
+    memberId: "minh",
+    deputyId: "an",
+    ...person("an"),
+    position: "Phó ban",
   };
   expect(await seating.name(named, now, await seen())).toBe("done");
   const { sessionId: _session, round: _round, ...ended } = named;

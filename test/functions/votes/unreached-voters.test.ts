@@ -7,8 +7,14 @@ import { aSession } from "../../support/a-session.ts";
 const session = aSession({ voters: 1 });
 const opened = session.opensAt;
 const invitation = (more: Partial<MailRecord>): MailRecord => ({
-  ...{ id: "ballot-asked-1", kind: "ballot-asked", personId: "voter-1", name: "Ủy viên 1" },
-  ...{ subject: "Cần bỏ phiếu", about: [session.id], at: opened, state: "sent" },
+  id: "ballot-asked-1",
+  kind: "ballot-asked",
+  personId: "voter-1",
+  name: "Ủy viên 1",
+  subject: "Cần bỏ phiếu",
+  about: [session.id],
+  at: opened,
+  state: "sent",
   ...more,
 });
 const names = (...records: readonly MailRecord[]) =>

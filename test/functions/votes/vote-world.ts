@@ -60,7 +60,10 @@ export const voteWorld = async (season: Partial<Season> = {}, through?: Through)
         openedBy: "desk",
         form: {
           title: "Bình xét Cờ thi đua 2022",
-          ...{ note: "", agenda: "", opensDate: "", opensTime: "" },
+          note: "",
+          agenda: "",
+          opensDate: "",
+          opensTime: "",
           date: "2022-10-16",
           time: "17:00",
           nominations: waiting.nominations.map(({ id }) => id),
@@ -80,7 +83,9 @@ export const voteWorld = async (season: Partial<Season> = {}, through?: Through)
     /** Puts a nomination of a province's cooperative before a body, its workflow waiting. */
     nominate: async (number: number, province: string, more: Partial<Nomination> = {}) => {
       const nomination = aWaiting(world.clock.now(), ["cluster-vote"], {
-        ...{ id: anId("n", number), ownerId: `htx-${province}`, allianceId: `lm-${province}` },
+        id: anId("n", number),
+        ownerId: `htx-${province}`,
+        allianceId: `lm-${province}`,
         nominee: { kind: "collective", name: `HTX ${province}`, organisationId: `htx-${province}` },
         province: provinces[province] ?? province,
         holder: { role: "cluster-voter", organisationId: "lm-lam-dong" },

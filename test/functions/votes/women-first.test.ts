@@ -9,7 +9,8 @@ afterEach(() => world.close());
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const reportOf = (workers: string, women: string): TypedReport => ({
-  ...{ year: 2022, texts: {} },
+  year: 2022,
+  texts: {},
   figures: { workers: { now: workers, before: "" }, women: { now: women, before: "" } },
 });
 
@@ -40,8 +41,11 @@ it("gives a place to a collective mostly of women as its report says, and lets t
   expect(next).toMatchObject({ outcome: "second-round", round: 2 });
   expect(told).toEqual([again, "chosen: women-first", again, again, again]);
   expect((await world.session(1)).candidates.map(({ workers }) => workers)).toEqual([
-    ...[undefined, { all: 30, women: 21 }, { all: 30, women: 20 }],
-    ...[undefined, undefined],
+    undefined,
+    { all: 30, women: 21 },
+    { all: 30, women: 20 },
+    undefined,
+    undefined,
   ]);
 });
 

@@ -53,8 +53,14 @@ const opened = async (
 ): Promise<Voted> => {
   const nominations = await sentIn(season, nominees, of);
   const id = await openSession(season.url, {
-    ...{ opener: cast.voters["Gia Lai"], season: of, body: "cluster", title, note: "" },
-    ...{ candidates: nominees.map(nameOf), date: "2022-10-20", time: "17:00" },
+    opener: cast.voters["Gia Lai"],
+    season: of,
+    body: "cluster",
+    title,
+    note: "",
+    candidates: nominees.map(nameOf),
+    date: "2022-10-20",
+    time: "17:00",
   });
   return { id, title, nominations, ballots: [] };
 };

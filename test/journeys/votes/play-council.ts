@@ -56,7 +56,13 @@ const opened = async (
 ): Promise<Voted> => {
   const nominations = await sentIn(season, nominees);
   const id = await openSession(season.url, {
-    ...{ opener: cast.desk, season: of, body: "council", title, note: "", date, time: "17:00" },
+    opener: cast.desk,
+    season: of,
+    body: "council",
+    title,
+    note: "",
+    date,
+    time: "17:00",
     candidates: nominees.map(({ person }) => person),
   });
   return { id, title, nominations, ballots: [] };

@@ -19,7 +19,10 @@ export const aHost = async (
 ): Promise<Host & AsyncDisposable> => {
   const folder = await aFolder();
   const host = await startHost({
-    ...{ dataDir: folder.path, port: 0, functions: fixtures, outside: {} },
+    dataDir: folder.path,
+    port: 0,
+    functions: fixtures,
+    outside: {},
     ...options,
   });
   return {

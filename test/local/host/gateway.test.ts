@@ -58,7 +58,9 @@ describe("what a function is given", () => {
     ["application/octet-stream", "a=1", "YT0x", true],
   ])("has a body of %s as AWS has it", async (type, body, expected, isBase64Encoded) => {
     const event = await eventOf("/echo/1", {
-      ...{ method: "POST", body, headers: { "content-type": type } },
+      method: "POST",
+      body,
+      headers: { "content-type": type },
     });
     expect(event).toMatchObject({ routeKey: "POST /echo/{id}", body: expected, isBase64Encoded });
   });

@@ -31,7 +31,11 @@ it("closes the connections of a function that leaves memory, and keeps those of 
   const load = (name: string) =>
     Promise.resolve(
       loadBundle({
-        ...{ name, program, env: {}, clock: virtualClock(), database: undefined },
+        name,
+        program,
+        env: {},
+        clock: virtualClock(),
+        database: undefined,
         print: () => undefined,
       }),
     );

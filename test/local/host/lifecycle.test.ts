@@ -69,7 +69,9 @@ describe("after kill -9", () => {
     const before = await now(url);
     const runs = await call(url, "CountHours", {});
     const accepted = await fetch(`${url}/2015-03-31/functions/CountHours/invocations`, {
-      ...{ method: "POST", body: "{}", headers: { "x-amz-invocation-type": "Event" } },
+      method: "POST",
+      body: "{}",
+      headers: { "x-amz-invocation-type": "Event" },
     });
     await first.kill("SIGKILL");
 

@@ -43,7 +43,9 @@ describe("the virtual clock", () => {
   it("is moved by a form, which goes back to its page", async () => {
     const body = new URLSearchParams({ advance: "PT1H" });
     const moved = await fetch(`${host.url}/_local/clock`, {
-      ...{ method: "POST", body, redirect: "manual" },
+      method: "POST",
+      body,
+      redirect: "manual",
     });
     expect([moved.status, moved.headers.get("location")]).toEqual([303, "/_local"]);
     expect(await (await get("/_local")).text()).toContain("2026-10-31T18:0");
@@ -55,7 +57,9 @@ describe("the virtual clock", () => {
     // Under this policy browsers hide where even a page's own form comes from.
     const origin = policies.includes("no-referrer") ? "null" : host.url;
     const moved = await fetch(`${host.url}/_local/clock`, {
-      ...{ method: "POST", body: new URLSearchParams({ advance: "PT0S" }), redirect: "manual" },
+      method: "POST",
+      body: new URLSearchParams({ advance: "PT0S" }),
+      redirect: "manual",
       headers: { origin, "sec-fetch-site": "same-origin" },
     });
     expect(moved.status).toBe(303);
@@ -94,7 +98,9 @@ describe("signing in without a browser", () => {
     );
     const choose = (email: string) =>
       fetch(`${host.url}/_local/sign-in`, {
-        ...{ method: "POST", body: new URLSearchParams({ email }), redirect: "manual" },
+        method: "POST",
+        body: new URLSearchParams({ email }),
+        redirect: "manual",
         headers: { origin: host.url, "sec-fetch-site": "same-origin" },
       });
     const chosen = await choose("hoa@kontum.example");

@@ -29,7 +29,8 @@ const aMachine = async (host: Host, name: string, functionName: string, more: ob
     },
   };
   const made = await statesOf(host)("CreateStateMachine", {
-    ...{ name, roleArn: "arn:aws:iam::000000000000:role/any" },
+    name,
+    roleArn: "arn:aws:iam::000000000000:role/any",
     definition: JSON.stringify(definition),
   });
   return made["stateMachineArn"];

@@ -89,10 +89,19 @@ describe("a file that is overwritten", () => {
     const kept = await files.keep(anId("n", 1), anId("f", 1), checked, "application/pdf");
     await put(kept.key, "another");
     const file: AcceptedFile = {
-      ...{ id: anId("f", 1), nominationId: anId("n", 1), slot: "minutes", name: "a.hta" },
-      ...{ size: checked.length, receivedAt: "2022-10-10T01:00:00.000Z", removed: false },
-      ...{ state: "accepted", type: "pdf", mediaType: "application/pdf", pages: 1 },
-      ...{ sha256: digest("as it was checked"), ...kept },
+      id: anId("f", 1),
+      nominationId: anId("n", 1),
+      slot: "minutes",
+      name: "a.hta",
+      size: checked.length,
+      receivedAt: "2022-10-10T01:00:00.000Z",
+      removed: false,
+      state: "accepted",
+      type: "pdf",
+      mediaType: "application/pdf",
+      pages: 1,
+      sha256: digest("as it was checked"),
+      ...kept,
     };
     const shown = await fetch(await files.viewUrl(file));
     expect(await shown.text()).toBe("as it was checked");

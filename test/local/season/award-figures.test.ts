@@ -40,7 +40,9 @@ const flags = (collectives: number) => ({
   individuals: 0,
 });
 const medals = (individuals: number) => ({
-  ...{ award: "MEDAL_COOP" as const, collectives: 0, individuals },
+  award: "MEDAL_COOP" as const,
+  collectives: 0,
+  individuals,
 });
 
 it("is exact only when each award was granted as often to each kind", () => {

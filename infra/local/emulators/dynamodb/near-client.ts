@@ -113,8 +113,14 @@ export async function* paginateQuery(
 
 /** Where inputs and answers hold the attributes of items. */
 const holders = new Set([
-  ...["Attributes", "ExclusiveStartKey", "ExpressionAttributeValues", "Item", "Items"],
-  ...["Key", "Keys", "LastEvaluatedKey"],
+  "Attributes",
+  "ExclusiveStartKey",
+  "ExpressionAttributeValues",
+  "Item",
+  "Items",
+  "Key",
+  "Keys",
+  "LastEvaluatedKey",
 ]);
 
 type Change = (attributes: Record<string, NativeAttributeValue>) => Fields;

@@ -118,7 +118,8 @@ const wrappingKey = (id: string, bytes: Buffer): WrappingKey => {
 const pairNamed =
   (alias: SigningKey["alias"]) =>
   (id: string, key: Buffer): SigningKey => ({
-    ...{ id, alias },
+    id,
+    alias,
     pair: createPrivateKey({ key, format: "der", type: "pkcs8" }),
   });
 

@@ -56,7 +56,10 @@ describe("decisions of every length", () => {
     const numbers = pages.map(({ lines }) => lines.filter(({ top }) => top < 17));
     expect(numbers.map((found) => found.map(({ text }) => text.trim()))).toEqual([
       [],
-      ...[[], ["2"], ["3"], ["4"]],
+      [],
+      ["2"],
+      ["3"],
+      ["4"],
     ]);
     for (const { left, right } of numbers.flat()) expect((left + right) / 2).toBeCloseTo(111, 0);
   });

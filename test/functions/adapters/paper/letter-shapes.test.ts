@@ -38,8 +38,12 @@ const baseOf = (letter: string) =>
 /** One page with all letters in a face, each in a cell of its own. */
 const sheetOf = async (style: "regular" | "bold" | "italic" | "boldItalic") => {
   const document = await paperDocument({
-    ...{ title: "letters", subject: "letters", author: "test", keywords: [] },
-    ...{ date: null, data: style },
+    title: "letters",
+    subject: "letters",
+    author: "test",
+    keywords: [],
+    date: null,
+    data: style,
   });
   const pen = document.addPage();
   letters.forEach((text, at) => {

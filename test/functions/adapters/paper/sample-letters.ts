@@ -48,7 +48,10 @@ export const sampleReport = (): LetterPaper =>
           },
         },
       },
-      ...{ season, owner: coop, alliance: alliance.name, day: "2022-10-03" },
+      season,
+      owner: coop,
+      alliance: alliance.name,
+      day: "2022-10-03",
       confirmed: { by: "A Khai", email: "khai@htx.example", at: "2022-10-04T02:00:00.000Z" },
     }),
   );
@@ -56,9 +59,15 @@ export const sampleReport = (): LetterPaper =>
 /** What a notice of return is made of, a stage having returned the cooperative's dossier. */
 export const returnFacts = (stage: StageName): Parameters<typeof returnNotice>[0] => {
   const returned: StageRecord = {
-    ...{ nominationId: typed.id, visit: 1, kind: "review", stage, escalations: 0, version: 2 },
+    nominationId: typed.id,
+    visit: 1,
+    kind: "review",
+    stage,
+    escalations: 0,
+    version: 2,
     holder: { role: "reviewer", organisationId: "lm-kon-tum" },
-    ...{ openedAt: "2022-10-04T02:00:00.000Z", due: "2022-10-11T16:59:59.999Z" },
+    openedAt: "2022-10-04T02:00:00.000Z",
+    due: "2022-10-11T16:59:59.999Z",
     answer: {
       outcome: "returned",
       reasons: [
@@ -69,7 +78,12 @@ export const returnFacts = (stage: StageName): Parameters<typeof returnNotice>[0
     answeredAt: "2022-10-05T03:00:00.000Z",
   };
   return {
-    ...{ nomination: typed, season, owner: coop, returned, reviewer: "Y Minh", mode: "mock" },
+    nomination: typed,
+    season,
+    owner: coop,
+    returned,
+    reviewer: "Y Minh",
+    mode: "mock",
     alliance,
     cluster: "Cụm thi đua 5 tỉnh Tây Nguyên",
     revision: { openedAt: "2022-10-05T03:00:01.000Z" },

@@ -40,8 +40,22 @@ const openssl = async (pdf: Uint8Array) => {
   writeFileSync(data!, content);
   writeFileSync(ca!, pem(await mockCertificate(signer)));
   return spawnSync("openssl", [
-    ...["cms", "-verify", "-cades", "-binary", "-inform", "DER", "-purpose", "any"],
-    ...["-in", cms!, "-content", data!, "-CAfile", ca!, "-out", join(folder, "out")],
+    "cms",
+    "-verify",
+    "-cades",
+    "-binary",
+    "-inform",
+    "DER",
+    "-purpose",
+    "any",
+    "-in",
+    cms!,
+    "-content",
+    data!,
+    "-CAfile",
+    ca!,
+    "-out",
+    join(folder, "out"),
   ]);
 };
 

@@ -59,7 +59,8 @@ describe("a season whose campaign could be registered for", () => {
       pageOf(
         await admitLate(world)(
           visitBy(signedIn(who), {
-            ...{ method: "POST", params: { campaign: year.id } },
+            method: "POST",
+            params: { campaign: year.id },
             form: new URLSearchParams({
               q: "po ko",
               unit: "htx-po-ko",
@@ -79,7 +80,8 @@ describe("a season whose campaign could be registered for", () => {
     await register("hoa", "htx-po-ko", registering);
     await register("hoa", "htx-po-ko", { ...registering, "figure-0": "1" });
     expect(await pledgeOf("htx-po-ko")).toMatchObject({
-      ...{ late: { reason: "Bão lụt", by: "Nguyễn Thị Sổ" }, targets: [{ figure: 2500 }] },
+      late: { reason: "Bão lụt", by: "Nguyễn Thị Sổ" },
+      targets: [{ figure: 2500 }],
     });
     expect((await flag(1)).status).toBe(303);
   });

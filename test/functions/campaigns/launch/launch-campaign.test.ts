@@ -18,7 +18,8 @@ const launch = async (fields?: Readonly<Record<string, string>>, who = "desk") =
   pageOf(
     await launchCampaign(world)(
       visitBy(signedIn(who), {
-        ...{ method: fields ? "POST" : "GET", path: "/campaigns/new" },
+        method: fields ? "POST" : "GET",
+        path: "/campaigns/new",
         form: new URLSearchParams(fields),
       }),
     ),
@@ -83,8 +84,16 @@ describe("opening the registration of a campaign", () => {
     ]);
     expect(await world.registry.campaignYears()).toMatchObject([{ until: "2022-03-31" }]);
     expect(world.mails.map(({ subject }) => subject.startsWith("Nhắc"))).toEqual([
-      ...[false, false, false, false, false],
-      ...[true, true, true, true, true],
+      false,
+      false,
+      false,
+      false,
+      false,
+      true,
+      true,
+      true,
+      true,
+      true,
     ]);
   });
 

@@ -35,7 +35,9 @@ describe("registering for a campaign", () => {
       world.setNow("2022-01-10T03:00:00.000Z");
     }
     expect(await campaign.pledgeOf("lm-kon-tum")).toMatchObject({
-      ...{ titles: ["FLAG_VCA"], version: 1, allianceId: "lm-kon-tum" },
+      titles: ["FLAG_VCA"],
+      version: 1,
+      allianceId: "lm-kon-tum",
       targets: [{ name: "Doanh thu cả năm", unit: "triệu đồng", figure: 2500 }],
       signed: { name: "An kon-tum", position: "Giám đốc", at: "2022-01-10T02:00:00.000Z" },
     });

@@ -34,15 +34,20 @@ const published = async (nominees = 2): Promise<Decision> => {
   return world.found(id);
 };
 const wanted = (original: Decision, more: Partial<WantedAmendment> = {}): WantedAmendment => ({
-  ...{ id: newId(), original: original.id, act: "revoke", changes: [] },
+  id: newId(),
+  original: original.id,
+  act: "revoke",
+  changes: [],
   nominationIds: [original.awardees[0]!.nominationId],
   reason: "Kê khai gian dối thành tích.",
-  ...{ basis: "khoản 1 Điều 96 Luật Thi đua, khen thưởng", askedBy: "Thanh tra Liên minh" },
+  basis: "khoản 1 Điều 96 Luật Thi đua, khen thưởng",
+  askedBy: "Thanh tra Liên minh",
   ...more,
 });
 const renamed = (original: Decision, to = "HTX Tên Đúng") =>
   wanted(original, {
-    ...{ act: "correct", nominationIds: [] },
+    act: "correct",
+    nominationIds: [],
     changes: [{ nominationId: original.awardees[0]!.nominationId, part: "name", to }],
   });
 const start = (one: WantedAmendment) => startAmendment(world)(one);
@@ -202,7 +207,8 @@ describe("the pages of an amended decision", () => {
       awardees: [{ revokedBy: expect.stringContaining("QĐ-LMHTXVN") }, {}],
     });
     expect(JSON.parse((await look(revoking, true)).json)).toMatchObject({
-      ...{ standing: "in-force", amendedBy: [] },
+      standing: "in-force",
+      amendedBy: [],
       amends: { act: "revoke", path: `/verify/${original.number}/2022` },
     });
   });

@@ -105,13 +105,17 @@ describe("cancelling a decision", () => {
 
   it("frees what a council voted on for a new decision, which rests on the same vote", async () => {
     const route = (["council-vote", "decision"] as const).map((name) => ({
-      ...{ name, secondsToAnswer: 1 },
+      name,
+      secondsToAnswer: 1,
     }));
     const voted = await world.nominate({ route, current: 1, decisionId: anId("d", 900) });
     const { nominee, province } = voted;
     await startDecision(world)({
-      ...{ id: anId("d", 900), seasonId: "dot-xuat", award: "FLAG_VCA" },
-      ...{ sessionId: anId("s", 9), tallyDigest: "a".repeat(64) },
+      id: anId("d", 900),
+      seasonId: "dot-xuat",
+      award: "FLAG_VCA",
+      sessionId: anId("s", 9),
+      tallyDigest: "a".repeat(64),
       awardees: [{ nominationId: voted.id, nominee, organisationName: "HTX", province }],
     });
     const own = async () =>
@@ -121,8 +125,11 @@ describe("cancelling a decision", () => {
     expect((await own())?.before?.id).toBe(anId("d", 900));
 
     const again = {
-      ...{ id: anId("d", 901), seasonId: "dot-xuat", award: "FLAG_VCA" as const },
-      ...{ actor: { kind: "system" as const }, before: anId("d", 900) },
+      id: anId("d", 901),
+      seasonId: "dot-xuat",
+      award: "FLAG_VCA" as const,
+      actor: { kind: "system" as const },
+      before: anId("d", 900),
     };
     for (let time = 0; time < 2; time += 1) {
       expect(await gatherDecision(world)(again)).toBe("drafted");

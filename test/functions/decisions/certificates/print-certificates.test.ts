@@ -76,12 +76,16 @@ describe("printing certificates", () => {
   it("prints a name as it was mended, and nothing for an award that was taken back", async () => {
     const [first, second] = decision.awardees;
     const amendment = {
-      ...{ by: "d-00000000000000zz", number: 9, date: "2022-12-01" },
+      by: "d-00000000000000zz",
+      number: 9,
+      date: "2022-12-01",
       nominationIds: [first!.nominationId],
     };
     const amendedBy: Decision["amendedBy"] = [
       {
-        ...{ ...amendment, act: "correct", nominationIds: [second!.nominationId] },
+        ...amendment,
+        act: "correct",
+        nominationIds: [second!.nominationId],
         changes: [
           { nominationId: second!.nominationId, part: "name", from: "x", to: "HTX Tên đã sửa" },
         ],

@@ -114,7 +114,10 @@ describe("drawing up a decision at the desk", () => {
     const [slow, quick, late] = [newId(), newId(), newId()];
     const gather = (decision: string, own = world) =>
       gatherDecision(own)({
-        ...{ id: decision, seasonId: "dot-xuat", award: "FLAG_VCA", actor: { kind: "system" } },
+        id: decision,
+        seasonId: "dot-xuat",
+        award: "FLAG_VCA",
+        actor: { kind: "system" },
       });
     const held = (save: () => Promise<never>) =>
       gather(slow, { ...world, decisions: { ...world.decisions, save } });
@@ -135,7 +138,9 @@ describe("drawing up a decision at the desk", () => {
       async () => ({ id: newId(), nomination: await world.nominate() }),
       (faulty, { id }) =>
         gatherDecision(faulty)({
-          ...{ id, seasonId: "dot-xuat", award: "FLAG_VCA" },
+          id,
+          seasonId: "dot-xuat",
+          award: "FLAG_VCA",
           actor: { kind: "system" },
         }),
       async ({ id, nomination }) => {

@@ -39,7 +39,9 @@ describe("decisions drawn up at the desk at once", () => {
     (number: number) =>
     (own: typeof world): Promise<unknown> =>
       gatherDecision(own)({
-        ...{ id: anId("d", 900 + number), seasonId: "dot-xuat", award: "FLAG_VCA" },
+        id: anId("d", 900 + number),
+        seasonId: "dot-xuat",
+        award: "FLAG_VCA",
         actor: { kind: "system" },
       });
 
@@ -70,7 +72,8 @@ describe("the decisions of a council's vote", () => {
   const sessionId = anId("s", 1);
   const chosen = async () => {
     const route = (["council-vote", "decision"] as const).map((name) => ({
-      ...{ name, secondsToAnswer: 1 },
+      name,
+      secondsToAnswer: 1,
     }));
     for (const [at, province] of ["kon-tum", "gia-lai"].entries())
       await world.nominate(at + 1, province, { route });

@@ -15,19 +15,28 @@ const registry = registryInMemory({
       name: "HTX Mới",
       from: "2021-01-01",
       predecessors: ["htx-cu"],
-      ...{ place: "xã Đắk Hà, tỉnh Kon Tum", registrationNumber: "6100 123 456" },
+      place: "xã Đắk Hà, tỉnh Kon Tum",
+      registrationNumber: "6100 123 456",
     },
   ],
   pastAwards: [
     { organisationId: "htx-cu", award: "MERIT_CHAIR", nominee: "HTX Cũ", year: 2019 },
     { organisationId: "htx-moi", award: "MERIT_BCH", nominee: "Y Mẫu", year: 2021 },
     {
-      ...{ organisationId: "htx-moi", award: "FLAG_VCA", nominee: "HTX Mới", year: 2022 },
-      ...{ citation: "05/QĐ-LMHTXVN, 2022-11-08", decidedHere: true },
+      organisationId: "htx-moi",
+      award: "FLAG_VCA",
+      nominee: "HTX Mới",
+      year: 2022,
+      citation: "05/QĐ-LMHTXVN, 2022-11-08",
+      decidedHere: true,
     },
     {
-      ...{ organisationId: "htx-moi", award: "MERIT_CHAIR", nominee: "HTX Mới", year: 2021 },
-      ...{ citation: "77/QĐ-LMHTXVN, 2021-05-04", revokedBy: "80/QĐ-LMHTXVN" },
+      organisationId: "htx-moi",
+      award: "MERIT_CHAIR",
+      nominee: "HTX Mới",
+      year: 2021,
+      citation: "77/QĐ-LMHTXVN, 2021-05-04",
+      revokedBy: "80/QĐ-LMHTXVN",
     },
   ],
 });
@@ -45,7 +54,9 @@ describe("the awards of a unit, for anybody", () => {
     const page = await look("htx-moi");
     const rows = page.querySelectorAll("tbody tr").map((row) => row.textContent);
     expect(rows.map((row) => /20\d\d/u.exec(row.replace(/.*Bằng khen|.*Cờ/u, ""))?.[0])).toEqual([
-      ...["2022", "2021", "2019"],
+      "2022",
+      "2021",
+      "2019",
     ]);
     expect(rows[2]).toContain("Tên khi được tặng: HTX Cũ");
     expect(page.textContent).not.toContain("Y Mẫu");

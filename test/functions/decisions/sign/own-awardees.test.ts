@@ -62,7 +62,8 @@ describe("a decision that honours the chairman's own", () => {
     const actor = { kind: "person", personId: "chu-tich", ...desk } as const;
     const facts = { stage: "appraisal" };
     await world.nominations.save({
-      ...{ before, after: before },
+      before,
+      after: before,
       events: [{ kind: "stage-approved", at: world.clock.now(), actor, facts }],
     });
     const { id } = await world.draft([before, await world.nominate()]);

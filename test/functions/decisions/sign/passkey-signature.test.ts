@@ -28,7 +28,8 @@ const waiting = async () => {
   const { page: shownPage } = await page();
   const field = (name: string) => shownPage.querySelector(`input[name=${name}]`);
   return {
-    ...{ id, page },
+    id,
+    page,
     form: { action: "sign", shown: field("shown")?.getAttribute("value") ?? "" },
     challenge: field("proof")?.getAttribute("data-challenge") ?? "",
   };
@@ -43,7 +44,9 @@ it("is asked for where the chairman has a passkey, and is good for one draft onl
 
   const [first, second] = [await waiting(), await waiting()];
   for (const proof of [
-    ...["", phone.answers(second.challenge), anAuthenticator().answers(first.challenge)],
+    "",
+    phone.answers(second.challenge),
+    anAuthenticator().answers(first.challenge),
     phone.answers(first.challenge, "https://elsewhere.example"),
   ]) {
     const refused = await first.page({ ...first.form, proof });

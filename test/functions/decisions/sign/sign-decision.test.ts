@@ -183,8 +183,13 @@ describe("the chairman's link", () => {
   it("records nothing when the bases changed since the draft was shown, and says so", async () => {
     world.setNow("2023-12-31T16:00:00.000Z");
     token = await world.tokenOf({
-      ...{ purpose: "sign", subjectId: id, occasion: 1, personId: "chu-tich", role: "chairman" },
-      ...{ organisationId: nationalAllianceId, email: "chutich@vca.example" },
+      purpose: "sign",
+      subjectId: id,
+      occasion: 1,
+      personId: "chu-tich",
+      role: "chairman",
+      organisationId: nationalAllianceId,
+      email: "chutich@vca.example",
       expires: "2024-12-31T00:00:00.000Z",
     });
     const fields = await signing();
@@ -259,8 +264,13 @@ describe("the chairman's link", () => {
   it("is found by nobody when a character is changed, or made for another purpose", async () => {
     const changed = `${token.startsWith("A") ? "B" : "A"}${token.slice(1)}`;
     const review = await world.tokenOf({
-      ...{ purpose: "review", subjectId: id, occasion: 1, personId: "chu-tich", role: "chairman" },
-      ...{ organisationId: nationalAllianceId, email: "chutich@vca.example" },
+      purpose: "review",
+      subjectId: id,
+      occasion: 1,
+      personId: "chu-tich",
+      role: "chairman",
+      organisationId: nationalAllianceId,
+      email: "chutich@vca.example",
       expires: "2023-12-31T00:00:00.000Z",
     });
     for (const other of [changed, review]) {

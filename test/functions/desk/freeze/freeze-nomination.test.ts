@@ -15,7 +15,9 @@ let number = 0;
 const desk = signedIn("desk");
 const secret = "Người tố cáo: bà H.";
 const mark = {
-  ...{ act: "freeze", kind: "complaint", note: secret },
+  act: "freeze",
+  kind: "complaint",
+  note: secret,
   paper: "Công văn số 21 /BC - LM ngày 5/8/2022 của Liên minh",
 };
 const lifting = { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." };
@@ -23,7 +25,8 @@ const lifting = { act: "lift", outcome: "nothing-found", note: "Thanh tra kết 
 const ask = async (fields?: Record<string, string>, viewer = desk) => {
   const reply = await freezeNomination(world)(
     visitBy(viewer, {
-      ...{ path: "/desk/nominations/x/freeze", params: { id: anId("n", number) } },
+      path: "/desk/nominations/x/freeze",
+      params: { id: anId("n", number) },
       ...(fields && { method: "POST" as const, form: new URLSearchParams(fields) }),
     }),
   );
@@ -61,7 +64,9 @@ describe("freezing a nomination", () => {
     expect((await ask(fields)).to).toBe(`/nominations/${anId("n", number)}?said=frozen`);
     const { holder, visit, state } = before;
     expect(await world.nomination(number)).toMatchObject({
-      ...{ holder, visit, state },
+      holder,
+      visit,
+      state,
       frozen: { kind: "complaint", number: "21/BC-LM", date: "2022-08-05", by: "desk" },
     });
     expect(await kinds()).toEqual(["stage-opened", "frozen"]);

@@ -19,7 +19,10 @@ const after = alliances.filter(({ until }) => until === undefined);
 const short = (id: string) => id.replace("lien-minh-htx-", "");
 const highlands = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const cluster = (id: string, members: readonly { id: string }[]) => ({
-  ...{ id, name: `Cụm ${id}`, year: 2025, members: members.map((one) => one.id) },
+  id,
+  name: `Cụm ${id}`,
+  year: 2025,
+  members: members.map((one) => one.id),
   leader: members[0]!.id,
 });
 const isHighland = ({ id }: { id: string }) => highlands.includes(short(id));
@@ -30,7 +33,10 @@ const country = RegistryFile.parse({
   organisations: [
     ...shipped.organisations,
     ...before.map(({ id, province }) => ({
-      ...{ id: `htx-${short(id)}`, kind: "cooperative", name: `HTX ${province}`, province },
+      id: `htx-${short(id)}`,
+      kind: "cooperative",
+      name: `HTX ${province}`,
+      province,
       from: "2015-01-01",
     })),
   ],
@@ -38,7 +44,8 @@ const country = RegistryFile.parse({
     ...invented.people,
     ...before.flatMap(({ id, province }) =>
       ["duyet", "phieu", "nop"].map((what) => ({
-        ...{ id: `${what}-${short(id)}`, name: `${what} ${province}` },
+        id: `${what}-${short(id)}`,
+        name: `${what} ${province}`,
         email: `${what}@${short(id)}.example`,
       })),
     ),
@@ -48,11 +55,15 @@ const country = RegistryFile.parse({
     ...before.flatMap(({ id }) => [
       { role: "reviewer", organisationId: id, personId: `duyet-${short(id)}`, from: "2020-01-01" },
       {
-        ...{ role: "cluster-voter", organisationId: id, personId: `phieu-${short(id)}` },
+        role: "cluster-voter",
+        organisationId: id,
+        personId: `phieu-${short(id)}`,
         from: "2020-01-01",
       },
       {
-        ...{ role: "officer", organisationId: `htx-${short(id)}`, personId: `nop-${short(id)}` },
+        role: "officer",
+        organisationId: `htx-${short(id)}`,
+        personId: `nop-${short(id)}`,
         from: "2020-01-01",
       },
     ]),
@@ -66,8 +77,14 @@ const country = RegistryFile.parse({
   ],
   seasons: [
     {
-      ...{ id: "nam-2025", name: "Năm 2025", kind: "annual", year: 2025, campaignId: "phong-trao" },
-      ...{ opens: "2025-01-01", closes: "2025-12-31", awards: ["FLAG_VCA", "MERIT_CHAIR"] },
+      id: "nam-2025",
+      name: "Năm 2025",
+      kind: "annual",
+      year: 2025,
+      campaignId: "phong-trao",
+      opens: "2025-01-01",
+      closes: "2025-12-31",
+      awards: ["FLAG_VCA", "MERIT_CHAIR"],
     },
   ],
 });
@@ -82,18 +99,23 @@ beforeEach(async () => {
   for (const [at, { id, province }] of nominating.entries()) {
     const owner = `htx-${short(id)}`;
     await world.nominate(at + 1, {
-      ...{ seasonId: "nam-2025", ownerId: owner, allianceId: id, province },
+      seasonId: "nam-2025",
+      ownerId: owner,
+      allianceId: id,
+      province,
       nominee: { kind: "collective", name: `HTX ${province}`, organisationId: owner },
       clusterId: isHighland({ id }) ? "tay-nguyen" : "ca-nuoc",
     });
   }
   await world.sessions.save(
     aSession(undefined, {
-      ...{ seasonId: "nam-2025", opensAt: "2025-06-27T03:00:00.000Z" },
+      seasonId: "nam-2025",
+      opensAt: "2025-06-27T03:00:00.000Z",
       closesAt: "2025-07-04T10:00:00.000Z",
       electorate: before.filter(isHighland).map(({ id }, at) => ({
         ...aVoter(at + 1),
-        ...{ personId: `phieu-${short(id)}`, organisationId: id },
+        personId: `phieu-${short(id)}`,
+        organisationId: id,
       })),
     }),
   );

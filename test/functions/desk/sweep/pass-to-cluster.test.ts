@@ -29,7 +29,9 @@ it("a nomination that comes before its cluster waits with the desk, and then goe
   const [season] = invented.seasons;
   await setUp(cluster!.members.filter((id) => id !== "lm-kon-tum"));
   await world.nominate(1, {
-    ...{ seasonId: season!.id, award: "FLAG_VCA", clusterId: undefined },
+    seasonId: season!.id,
+    award: "FLAG_VCA",
+    clusterId: undefined,
     route: [{ name: "cluster-vote", secondsToAnswer: 1000 }],
   });
   expect(asked()).toEqual([["desk", "Xếp cụm thi đua năm 2022"]]);

@@ -140,7 +140,9 @@ describe("the sweep brings records and workflows together", () => {
     world.setNow("2022-10-17T18:00:00.000Z");
     const unheard = { ...executions, gaveUp: () => Promise.reject(new Error("throttled")) };
     expect(await sweepDeadlines({ ...world, executions: unheard })()).toMatchObject({
-      ...{ looked: 4, restarted: 1, failed: 1 },
+      looked: 4,
+      restarted: 1,
+      failed: 1,
     });
   });
 

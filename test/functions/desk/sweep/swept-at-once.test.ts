@@ -33,7 +33,9 @@ const answer = (given: Record<string, string>) => (own: Own, opened: string) =>
 const withdraw = (own: Own) =>
   withdrawNomination(own)(
     visitBy(signedIn("hoa"), {
-      ...{ method: "POST", params: { id }, path: `/nominations/${id}/withdraw` },
+      method: "POST",
+      params: { id },
+      path: `/nominations/${id}/withdraw`,
     }),
   );
 

@@ -74,8 +74,12 @@ describe("the first page", () => {
 
 describe("a page for what did not work", () => {
   const problems: Problem[] = [
-    ...(["invalid-input", "forbidden", "not-found"] as const),
-    ...(["stale", "unavailable", "unexpected"] as const),
+    "invalid-input",
+    "forbidden",
+    "not-found",
+    "stale",
+    "unavailable",
+    "unexpected",
   ];
 
   it.each(problems)("says of %s what happened, what was kept and whom to ask", (problem) => {

@@ -117,7 +117,9 @@ describe("a question to another office", () => {
     const by = (who: string, form: Readonly<Record<string, string>>) =>
       askOrAnswer(world)(
         visitBy(signedIn(who), {
-          ...{ method: "POST", params: { id: anId("n", 1) }, form: new URLSearchParams(form) },
+          method: "POST",
+          params: { id: anId("n", 1) },
+          form: new URLSearchParams(form),
         }),
       );
     const question = { whom: "office", question: "?", until: dayAfter(9), ...taxOffice };

@@ -75,7 +75,8 @@ describe("a question to the unit", () => {
     const by = (who: string) =>
       askOrAnswer(world)(
         visitBy(signedIn(who), {
-          ...{ method: "POST", params: { id: anId("n", 1) } },
+          method: "POST",
+          params: { id: anId("n", 1) },
           form: new URLSearchParams({ question }),
         }),
       );

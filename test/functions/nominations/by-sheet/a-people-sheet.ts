@@ -27,7 +27,8 @@ export const writtenSheet = (rows: readonly PersonRow[]): Promise<Uint8Array> =>
   writeWorkbook({
     sheets: [
       {
-        ...{ name: peopleSheet.list, notes: [] },
+        name: peopleSheet.list,
+        notes: [],
         columns: peopleColumns.map((column) => peopleSheet.heads[column]),
         rows: rows.map((row) => peopleColumns.map((column) => row[column] ?? null)),
       },
@@ -58,7 +59,8 @@ export const peopleListsOf = (stored: Omit<World, "makeWorkbook" | "readTable">)
       pageOf(
         await nominatePeople(world)(
           visitBy(signedIn(who), {
-            ...{ path: path ?? "", params: { list: path?.split("/").at(-1) ?? "" } },
+            path: path ?? "",
+            params: { list: path?.split("/").at(-1) ?? "" },
             ...(form && { method: "POST", form: new URLSearchParams(form) }),
           }),
         ),

@@ -53,8 +53,13 @@ describe("people who are nominated by one spreadsheet", () => {
     const drafts = await nominated();
     expect(drafts).toHaveLength(2);
     expect(drafts.find(({ nominee }) => nominee.name === "Y Hoa")).toMatchObject({
-      ...{ state: "draft", award: "MEDAL_COOP", seasonId: "nam-2022", allianceId: "lm-kon-tum" },
-      ...{ ownerId: "htx-po-ko", earlierAwards: "=Bằng khen", eventCount: 1 },
+      state: "draft",
+      award: "MEDAL_COOP",
+      seasonId: "nam-2022",
+      allianceId: "lm-kon-tum",
+      ownerId: "htx-po-ko",
+      earlierAwards: "=Bằng khen",
+      eventCount: 1,
       nominee: { kind: "individual", position: "Giám đốc HTX nông nghiệp Pô Kô" },
     });
 

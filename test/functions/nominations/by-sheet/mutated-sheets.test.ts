@@ -16,7 +16,10 @@ const kept: unknown[] = [];
 const { clock, nominations, random, registry } = officerWorld();
 const lists = peopleListsOf(
   aWorld({
-    ...{ clock, nominations, random, registry },
+    clock,
+    nominations,
+    random,
+    registry,
     peopleLists: {
       keep: (_list, listed) => {
         kept.push(listed);

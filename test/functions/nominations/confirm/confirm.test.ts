@@ -24,7 +24,9 @@ type Page = typeof describeNomination | typeof askToConfirm | typeof submitNomin
 const post = (page: Page, who: string, fields: Record<string, string> = {}) =>
   page(world)(
     visitBy(signedIn(who), {
-      ...{ method: "POST", params: { id }, path: `/nominations/${id}` },
+      method: "POST",
+      params: { id },
+      path: `/nominations/${id}`,
       form: new URLSearchParams(fields),
     }),
   );
@@ -33,7 +35,11 @@ const begin = (who: string, unit = "htx-po-ko") =>
     visitBy(signedIn(who), {
       method: "POST",
       form: new URLSearchParams({
-        ...{ id, unit, season: "dot-xuat", award: "FLAG_VCA", who: "unit" },
+        id,
+        unit,
+        season: "dot-xuat",
+        award: "FLAG_VCA",
+        who: "unit",
       }),
     }),
   );
@@ -86,10 +92,16 @@ describe("a dossier that a provincial reviewer writes for a cooperative", () => 
     expect((await answer(second, { achievements: "right" })).status).toBe(303);
     expect((await submit()).status).toBe(303);
     expect((await world.nominations.dossier(id, 1))?.written).toEqual({
-      ...{ by: "Y Lan, Liên minh HTX tỉnh Kon Tum", confirmedBy: "Y Hoa" },
+      by: "Y Lan, Liên minh HTX tỉnh Kon Tum",
+      confirmedBy: "Y Hoa",
     });
     expect(await world.kinds(1)).toEqual([
-      ...["drafted", "described", "facts-disputed", "described", "facts-confirmed", "submitted"],
+      "drafted",
+      "described",
+      "facts-disputed",
+      "described",
+      "facts-confirmed",
+      "submitted",
     ]);
     expect(String((await confirmByLink(world)(factsVisit(second))).body)).toContain("đã được nộp");
   });

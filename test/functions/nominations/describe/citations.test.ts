@@ -6,7 +6,9 @@ import {
 } from "../../../../functions/nominations/describe/citations.rules.ts";
 
 const quyetDinh = (number: string, issuer: string, date?: string) => ({
-  ...{ number, type: "QĐ", issuer },
+  number,
+  type: "QĐ",
+  issuer,
   ...(date !== undefined && { date }),
 });
 

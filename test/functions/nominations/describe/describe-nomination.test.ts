@@ -59,8 +59,12 @@ describe("the report of a cooperative, a part a page", () => {
     expect((await ask("details", { form: awards })).location).toBe(`/nominations/${id}/report`);
     const { achievements, earlierAwards } = await read();
     expect(achievements.split("\n")).toEqual([
-      ...["Sơ lược về đơn vị:", "Trồng cà phê từ 2015.", ""],
-      ...["Thành tích nổi bật:", "Xuất 18 tấn.", ""],
+      "Sơ lược về đơn vị:",
+      "Trồng cà phê từ 2015.",
+      "",
+      "Thành tích nổi bật:",
+      "Xuất 18 tấn.",
+      "",
       "Số liệu năm 2022:",
       "- Thành viên: 35 người (năm 2021: 30, tăng 17 %)",
       "- Doanh thu: 3.200 triệu đồng",
@@ -143,7 +147,8 @@ describe("the report of a cooperative, a part a page", () => {
   it("begins with what the last report knows", async () => {
     const world = await officerRoutes();
     const report = {
-      ...{ year: 2021, texts: { about: "Trồng cà phê." } },
+      year: 2021,
+      texts: { about: "Trồng cà phê." },
       figures: { revenue: { now: "2.800", before: "" } },
     };
     await world.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });
@@ -154,7 +159,8 @@ describe("the report of a cooperative, a part a page", () => {
   it("asks nothing again that was answered for another award of the same year", async () => {
     const world = await officerRoutes();
     const report = {
-      ...{ year: 2022, texts: { achievements: "Xuất 18 tấn." } },
+      year: 2022,
+      texts: { achievements: "Xuất 18 tấn." },
       figures: { revenue: { now: "3.200", before: "2.800" } },
     };
     await world.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });

@@ -42,11 +42,12 @@ describe("the page of a nomination", () => {
 
   it("shows a returned dossier with each reason at its paper", async () => {
     const { ask } = await officerRoutes({
-      ...{ state: "returned", since: "2022-10-05T02:00:00.000Z", dossierVersion: 1, visit: 2 },
-      ...{
-        route: [{ name: "province-review", secondsToAnswer: 1 }],
-        due: "2022-10-10T16:59:59.999Z",
-      },
+      state: "returned",
+      since: "2022-10-05T02:00:00.000Z",
+      dossierVersion: 1,
+      visit: 2,
+      route: [{ name: "province-review", secondsToAnswer: 1 }],
+      due: "2022-10-10T16:59:59.999Z",
       holder: { role: "officer", organisationId: "htx-po-ko" },
       returnReasons: [{ slot: "minutes", reason: `Thiếu chữ ký ${hostile}` }],
     });
@@ -75,7 +76,10 @@ describe("the page of a nomination", () => {
   it("tells everybody that it rests, and the desk alone what it rests on", async () => {
     const note = `Người tố cáo: bà H. ${hostile}`;
     const world = await officerRoutes({
-      ...{ state: "in-stage", since: "2022-10-05T02:00:00.000Z", dossierVersion: 1, visit: 1 },
+      state: "in-stage",
+      since: "2022-10-05T02:00:00.000Z",
+      dossierVersion: 1,
+      visit: 1,
       route: [{ name: "province-review", secondsToAnswer: 1 }],
       holder: { role: "reviewer", organisationId: "lm-kon-tum" },
       due: "2022-10-31T16:59:59.999Z",
@@ -107,7 +111,9 @@ describe("the page of a nomination", () => {
 
   it("says how it ended, why, and where the decision is", async () => {
     const { ask } = await officerRoutes({
-      ...{ state: "closed", ending: "decided", decisionNumber: "178/QĐ-LMHTXVN" },
+      state: "closed",
+      ending: "decided",
+      decisionNumber: "178/QĐ-LMHTXVN",
     });
     const page = await ask("show");
     expect(page.statuses.join()).toContain("Đã có quyết định");

@@ -13,10 +13,14 @@ describe("the notice of return", () => {
   const at = "2022-10-05T03:00:00.000Z";
   const stages: Partial<Record<number, Partial<StageRecord>>> = {
     1: {
-      ...{ kind: "review", stage: "province-review", answeredAt: at },
+      kind: "review",
+      stage: "province-review",
+      answeredAt: at,
       answer: { outcome: "returned", reasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }] },
       answeredBy: {
-        ...{ kind: "person", personId: "lan", role: "reviewer" },
+        kind: "person",
+        personId: "lan",
+        role: "reviewer",
         organisationId: "lm-kon-tum",
       },
     },
@@ -24,7 +28,10 @@ describe("the notice of return", () => {
   };
   const returned = () =>
     officerRoutes({
-      ...{ state: "returned", since: at, dossierVersion: 1, visit: 2 },
+      state: "returned",
+      since: at,
+      dossierVersion: 1,
+      visit: 2,
       route: [{ name: "province-review", secondsToAnswer: 1 }],
       holder: { role: "officer", organisationId: "htx-po-ko" },
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
@@ -37,8 +44,13 @@ describe("the notice of return", () => {
         Promise.resolve(stages[number] as StageRecord | undefined),
       dossier: () =>
         Promise.resolve({
-          ...{ nominationId: id, number: 1, hash: "a".repeat(64), nomineeName: "HTX Pô Kô" },
-          ...{ achievements: "", earlierAwards: "", fileIds: [] },
+          nominationId: id,
+          number: 1,
+          hash: "a".repeat(64),
+          nomineeName: "HTX Pô Kô",
+          achievements: "",
+          earlierAwards: "",
+          fileIds: [],
           submittedAt: "2022-10-04T03:00:00.000Z",
         }),
     };

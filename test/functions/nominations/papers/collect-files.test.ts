@@ -47,9 +47,16 @@ describe("the papers of a dossier", () => {
   it("say why a file was refused and what to do, with its name shown as text", async () => {
     const { ask, nominations, read } = await officerRoutes();
     const refused: DossierFile = {
-      ...{ id: anId("f", 5), nominationId: id, slot: "minutes", name: "<b>x.doc", size: 1 },
-      ...{ receivedAt: "2022-10-03T02:00:00.000Z", removed: false },
-      ...{ state: "refused", reason: "legacy-word", details: [] },
+      id: anId("f", 5),
+      nominationId: id,
+      slot: "minutes",
+      name: "<b>x.doc",
+      size: 1,
+      receivedAt: "2022-10-03T02:00:00.000Z",
+      removed: false,
+      state: "refused",
+      reason: "legacy-word",
+      details: [],
     };
     const before = await read();
     await nominations.save({ before, after: before, events: [], files: [refused] });
@@ -70,7 +77,9 @@ describe("the papers of a dossier", () => {
     const before = await read();
     const after = {
       ...before,
-      ...{ state: "returned" as const, since: "2022-10-05T02:00:00.000Z", dossierVersion: 1 },
+      state: "returned" as const,
+      since: "2022-10-05T02:00:00.000Z",
+      dossierVersion: 1,
       returnReasons: [{ slot: "minutes" as const, reason: "Thiếu chữ ký" }],
     };
     await nominations.save({ before, after, events: [], files: [] });

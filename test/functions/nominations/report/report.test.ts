@@ -47,14 +47,20 @@ const ask = async (
   pageOf(
     await page(world)(
       visitBy(signedIn(who), {
-        ...{ method: fields ? "POST" : "GET", params: { id }, path },
+        method: fields ? "POST" : "GET",
+        params: { id },
+        path,
         form: new URLSearchParams(fields),
       }),
     ),
   );
 const answers = {
-  ...{ about: "Trồng cà phê từ 2015.", achievements: "Xuất 18 tấn.", methods: "Tưới nhỏ giọt." },
-  ...{ members: "35", "members-before": "30", revenue: "3.200" },
+  about: "Trồng cà phê từ 2015.",
+  achievements: "Xuất 18 tấn.",
+  methods: "Tưới nhỏ giọt.",
+  members: "35",
+  "members-before": "30",
+  revenue: "3.200",
 };
 const seenOn = ({ html }: { readonly html: string }) =>
   /name="seen" value="(\w+)"/u.exec(html)?.[1] ?? "";
@@ -124,7 +130,8 @@ describe("the report and the letter of a unit", () => {
     const [token = ""] = tokens();
     const before = await world.nomination(1);
     const lines = criteria.map((criterion) => ({
-      ...{ criterion, self: { points: criterion.most, reached: "72", evidence: "" } },
+      criterion,
+      self: { points: criterion.most, reached: "72", evidence: "" },
     }));
     const scoreSheet = { at: world.clock.now(), lines };
     await world.nominations.save({ before, after: { ...before, scoreSheet }, events: [] });
@@ -207,7 +214,10 @@ describe("the report and the letter of a unit", () => {
     await ask(askHead, { who: "me", seen: seenOn(await ask(askHead)) });
     const before = await world.nomination(1);
     const returned = {
-      ...{ ...before, state: "returned" as const, since: world.clock.now(), dossierVersion: 1 },
+      ...before,
+      state: "returned" as const,
+      since: world.clock.now(),
+      dossierVersion: 1,
       returnReasons: [{ slot: "achievement-report" as const, reason: "Chưa nêu cách làm." }],
     };
     await world.nominations.save({ before, after: returned, events: [] });

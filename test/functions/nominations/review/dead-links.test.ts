@@ -135,9 +135,15 @@ describe("a review link that is no longer good", () => {
     const before = world.mails.length;
     for (const subject of [number, number + 1]) {
       const old = await world.tokenOf({
-        ...{ purpose: "review", subjectId: anId("n", subject), occasion: 1, personId: "lan" },
-        ...{ role: "reviewer", organisationId: "lm-kon-tum", email: "lan@kontum.example" },
-        ...{ dossierHash: "f".repeat(64), expires: "2022-10-31T03:00:00.000Z" },
+        purpose: "review",
+        subjectId: anId("n", subject),
+        occasion: 1,
+        personId: "lan",
+        role: "reviewer",
+        organisationId: "lm-kon-tum",
+        email: "lan@kontum.example",
+        dossierHash: "f".repeat(64),
+        expires: "2022-10-31T03:00:00.000Z",
       });
       expect((await showWaiting(world)(reviewVisit(old))).status).toBe(410);
     }
@@ -150,8 +156,13 @@ describe("a review link that is no longer good", () => {
     const other = token.startsWith("A") ? `B${token.slice(1)}` : `A${token.slice(1)}`;
     await expect(visit(undefined, other)).rejects.toThrow(NotFound);
     const ballot = await world.tokenOf({
-      ...{ purpose: "ballot", subjectId: anId("n", number), occasion: 1, personId: "lan" },
-      ...{ role: "reviewer", organisationId: "lm-kon-tum", email: "lan@kontum.example" },
+      purpose: "ballot",
+      subjectId: anId("n", number),
+      occasion: 1,
+      personId: "lan",
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      email: "lan@kontum.example",
       expires: "2023-10-10T03:00:00.000Z",
     });
     await expect(visit({ answer: "approve" }, ballot)).rejects.toThrow(NotFound);

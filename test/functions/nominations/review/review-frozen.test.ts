@@ -23,8 +23,10 @@ const answer = async (fields?: Parameters<typeof reviewVisit>[1]) => {
 const freeze = () => freezeNow(world, anId("n", number));
 
 const officer: PersonRole = {
-  ...{ role: "officer" as const, organisationId: "htx-po-ko" },
-  ...{ personId: "hoa", from: "2020-01-01" },
+  role: "officer" as const,
+  organisationId: "htx-po-ko",
+  personId: "hoa",
+  from: "2020-01-01",
 };
 
 beforeAll(async () => {
@@ -109,7 +111,9 @@ describe("a review of a frozen nomination", () => {
     });
     const { version: seenVersion } = await world.nomination(number);
     const sent = await submitDossier(world)({
-      ...{ nominationId: anId("n", number), seenVersion, seat: officer },
+      nominationId: anId("n", number),
+      seenVersion,
+      seat: officer,
     });
     expect(sent.outcome).toBe("submitted");
     expect(isFrozen(await world.nomination(number))).toBe(true);

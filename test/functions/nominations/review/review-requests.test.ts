@@ -57,7 +57,9 @@ it("a stage that opens asks once who is who, and little where its holder was tol
   const open = (number: number) =>
     askedBy(() =>
       openStage(world)({
-        ...{ nominationId: anId("n", number), current: 1, visit: 2 },
+        nominationId: anId("n", number),
+        current: 1,
+        visit: 2,
         taskToken: `second of ${number}`,
       }),
     );

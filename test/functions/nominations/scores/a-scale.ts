@@ -2,7 +2,11 @@ import type { World } from "../../../../functions/world.ts";
 import type { Criterion } from "../../../../schemas/scale.ts";
 
 const criterion = (id: string, name: string, most: number): Criterion => ({
-  ...{ id, name, most, unit: "Hợp tác xã", source: "Đăng ký kinh doanh" },
+  id,
+  name,
+  most,
+  unit: "Hợp tác xã",
+  source: "Đăng ký kinh doanh",
 });
 
 /** By what the cluster of tests scores in 2022. */

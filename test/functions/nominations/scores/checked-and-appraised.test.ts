@@ -21,7 +21,8 @@ afterAll(() => world.close());
 
 const own = { reached: "72", evidence: "Đăng ký kinh doanh" };
 const sent: Partial<Nomination> = {
-  ...{ award: "FLAG_VCA", seasonId: "nam-2022" },
+  award: "FLAG_VCA",
+  seasonId: "nam-2022",
   scoreSheet: {
     at: "2022-10-09T03:00:00.000Z",
     lines: criteria.map((criterion) => ({ criterion, self: { ...own, points: criterion.most } })),
@@ -29,7 +30,9 @@ const sent: Partial<Nomination> = {
   },
 };
 const points = (first: string, second: string, more: Readonly<Record<string, string>> = {}) => ({
-  ...{ "points-thanh-lap-moi": first, "points-cung-co": second, ...more },
+  "points-thanh-lap-moi": first,
+  "points-cung-co": second,
+  ...more,
 });
 const check = async (number: number, fields?: Readonly<Record<string, string>>) => {
   const token = world.mailedTokens("scores", "binh", anId("n", number)).at(-1) ?? "";
@@ -81,7 +84,8 @@ it("another alliance checks by link, the appraiser goes on from there, and what 
   expect((await appraise(1, points("60", "40"))).status).toBe(422);
   expect((await appraise(1, points("45", "38"))).status).toBe(303);
   expect(await world.nomination(1)).toMatchObject({
-    ...{ appraisedScore: 83, ownScore: 100 },
+    appraisedScore: 83,
+    ownScore: 100,
     scoreSheet: {
       lines: [
         { self: { points: 60 }, checked: { points: 45 }, appraised: { points: 45 } },

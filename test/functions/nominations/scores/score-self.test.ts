@@ -41,7 +41,8 @@ it("a unit's own points take the place of its score sheet, and are sealed with t
   expect(await submit()).toMatchObject({ outcome: "refused", gaps: [gap] });
 
   const unfinished = await score({
-    ...{ "points-thanh-lap-moi": "61", "reached-thanh-lap-moi": "72" },
+    "points-thanh-lap-moi": "61",
+    "reached-thanh-lap-moi": "72",
     "points-cung-co": "35",
   });
   expect(unfinished.status).toBe(422);
@@ -58,7 +59,8 @@ it("a unit's own points take the place of its score sheet, and are sealed with t
 
   expect((await submit()).outcome).toBe("submitted");
   expect((await world.nominations.find(id))?.scoreSheet?.check).toEqual({
-    ...{ allianceId: "lm-gia-lai", due: "2022-10-17T16:59:59.999Z" },
+    allianceId: "lm-gia-lai",
+    due: "2022-10-17T16:59:59.999Z",
   });
   const dossier = (await world.nominations.dossier(id, 1))!;
   const files = (await world.nominations.files(id)).filter(({ state }) => state === "accepted");

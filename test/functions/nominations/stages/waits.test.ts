@@ -115,7 +115,9 @@ describe("the waits of a nomination", () => {
       const before = await desk.nomination(number);
       const given = { ...(await desk.stage(number)), holder: { role: "reviewer", organisationId } };
       await desk.nominations.save({
-        ...{ before, after: before, events: [] },
+        before,
+        after: before,
+        events: [],
         stage: given as StageRecord,
       });
       await answer(number, returned);

@@ -6,7 +6,9 @@ import {
 
 const proposal: Proposal = {
   season: {
-    ...{ opens: "2022-09-01", closes: "2022-12-15", year: 2022 },
+    opens: "2022-09-01",
+    closes: "2022-12-15",
+    year: 2022,
     awards: ["MEDAL_COOP", "MERIT_CHAIR", "FIGHTER_SECTOR"],
   },
   campaign: { from: "2021-01-01", until: "2025-12-31" },

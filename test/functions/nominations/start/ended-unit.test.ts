@@ -19,8 +19,12 @@ const begin = (number: number) =>
     visitBy(signedIn("hoa"), {
       method: "POST",
       form: new URLSearchParams({
-        ...{ id: anId("n", number), season: "nam-2022", award: "MERIT_CHAIR", who: "person" },
-        ...{ personName: "Trần Văn Bình", position: "Giám đốc" },
+        id: anId("n", number),
+        season: "nam-2022",
+        award: "MERIT_CHAIR",
+        who: "person",
+        personName: "Trần Văn Bình",
+        position: "Giám đốc",
       }),
     }),
   ).then(pageOf);

@@ -9,8 +9,12 @@ import { pageOf } from "../../../support/page-reader.ts";
 import { giveScale } from "../scores/a-scale.ts";
 
 const starting = {
-  ...{ id: anId("n", 7), season: "nam-2022", award: "MERIT_CHAIR", who: "person" },
-  ...{ personName: "Trần Văn Bình", position: "Giám đốc" },
+  id: anId("n", 7),
+  season: "nam-2022",
+  award: "MERIT_CHAIR",
+  who: "person",
+  personName: "Trần Văn Bình",
+  position: "Giám đốc",
 };
 
 describe("starting a nomination", () => {
@@ -55,7 +59,8 @@ describe("starting a nomination", () => {
     );
     expect((await nominations.ofOwner("htx-po-ko")).items).toHaveLength(2);
     expect(await nominations.find(starting.id)).toMatchObject({
-      ...{ state: "draft", allianceId: "lm-kon-tum" },
+      state: "draft",
+      allianceId: "lm-kon-tum",
       nominee: { kind: "individual", name: "Trần Văn Bình", position: "Giám đốc" },
     });
   });

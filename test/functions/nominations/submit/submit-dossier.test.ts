@@ -43,20 +43,25 @@ const returnedWorld = async () => {
   await made.nominations.save({
     before: submitted,
     after: {
-      ...{
-        ...submitted,
-        state: "returned",
-        visit: 2,
-        since,
-        holder,
-        due: "2022-10-20T16:59:59.999Z",
-      },
+      ...submitted,
+      state: "returned",
+      visit: 2,
+      since,
+      holder,
+      due: "2022-10-20T16:59:59.999Z",
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
     },
     events: [],
     stage: {
-      ...{ nominationId: id, visit: 2, kind: "revision", stage: "province-review", holder },
-      ...{ openedAt: since, due: "2022-10-20T16:59:59.999Z", escalations: 0, taskToken: "token-2" },
+      nominationId: id,
+      visit: 2,
+      kind: "revision",
+      stage: "province-review",
+      holder,
+      openedAt: since,
+      due: "2022-10-20T16:59:59.999Z",
+      escalations: 0,
+      taskToken: "token-2",
       version: 0,
     },
   });
@@ -109,7 +114,8 @@ describe("submitting a dossier", () => {
     const other = aDraft({ id: anId("n", 2), award: "MERIT_BCH", state: "in-stage" });
     const before = await nominations.save({ after: other, events: [] });
     expect(await submit()).toMatchObject({
-      ...{ outcome: "refused", gaps: [] },
+      outcome: "refused",
+      gaps: [],
       obstacles: [{ kind: "merit-put-forward", award: "MERIT_BCH" }],
     });
     const after = { ...before, state: "closed", ending: "withdrawn" } as const;

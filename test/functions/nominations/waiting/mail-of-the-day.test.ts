@@ -133,8 +133,13 @@ describe("the list behind it", () => {
     const other = reviewVisit([token, ...place].join("/"), { answer: "approve", score: "90" });
     expect((await reviewDossier(world)(other)).status).toBe(410);
     const old = await world.tokenOf({
-      ...{ purpose: "review", subjectId: anId("n", 1), occasion: 1, personId: "lan" },
-      ...{ role: "reviewer", organisationId: "lm-kon-tum", email: "lan@kontum.example" },
+      purpose: "review",
+      subjectId: anId("n", 1),
+      occasion: 1,
+      personId: "lan",
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      email: "lan@kontum.example",
       expires: "2023-10-10T03:00:00.000Z",
     });
     expect((await showWaiting(world)(visitByLink("review")(old))).status).toBe(410);

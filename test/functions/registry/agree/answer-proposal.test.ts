@@ -27,7 +27,9 @@ const secondAdministrator = () =>
       people: [{ id: "admin-2", name: "Lê Quản", email: "admin2@vca.example" }],
       roles: [
         {
-          ...{ role: "administrator", organisationId: nationalAllianceId, personId: "admin-2" },
+          role: "administrator",
+          organisationId: nationalAllianceId,
+          personId: "admin-2",
           from: "2020-01-01",
         },
       ],

@@ -21,7 +21,9 @@ const correct = async (person: string, fields: Readonly<Record<string, string>>,
   const typed = { name, email, was: email, shown: "1", reason: "Đổi hộp thư cơ quan", ...fields };
   return correctPerson(world)(
     visitBy(signedIn(by), {
-      ...{ method: "POST", path: `/registry/people/${person}`, params: { person } },
+      method: "POST",
+      path: `/registry/people/${person}`,
+      params: { person },
       form: new URLSearchParams(typed),
     }),
   );

@@ -27,8 +27,9 @@ const end = async (
 ) => {
   const reply = await endRole(world)(
     visitBy(signedIn(who), {
-      ...{ method: fields ? "POST" : "GET", params: { organisation, role } },
-      ...{ path: `/registry/roles/${organisation}/${role}/end` },
+      method: fields ? "POST" : "GET",
+      params: { organisation, role },
+      path: `/registry/roles/${organisation}/${role}/end`,
       form: new URLSearchParams(fields),
     }),
   );

@@ -117,7 +117,9 @@ describe("handing a role over", () => {
           people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "chutich@vca.example" }],
           roles: [
             {
-              ...{ role: "chairman", organisationId: nationalAllianceId, personId: "chu-tich" },
+              role: "chairman",
+              organisationId: nationalAllianceId,
+              personId: "chu-tich",
               from: "2020-01-01",
             },
           ],

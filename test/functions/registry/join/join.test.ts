@@ -23,8 +23,13 @@ beforeEach(async () => {
 afterEach(() => world.close());
 
 const namYang = {
-  ...{ unit: "Hợp tác xã Nam Yang", registrationNumber: "5900 123 456", province: "Kon Tum" },
-  ...{ place: "xã Nam Yang", name: "Ksor Mai", position: "Giám đốc", phone: "0912 345 678" },
+  unit: "Hợp tác xã Nam Yang",
+  registrationNumber: "5900 123 456",
+  province: "Kon Tum",
+  place: "xã Nam Yang",
+  name: "Ksor Mai",
+  position: "Giám đốc",
+  phone: "0912 345 678",
   email: "Mai@NamYang.example",
 };
 type Form = Partial<typeof namYang>;
@@ -38,7 +43,9 @@ const aPhone = () => {
     return reply;
   };
   const post = (fields: Record<string, string>) => ({
-    ...{ method: "POST" as const, cookies: { ...cookies }, form: new URLSearchParams(fields) },
+    method: "POST" as const,
+    cookies: { ...cookies },
+    form: new URLSearchParams(fields),
   });
   return {
     ask: async (form: Form = {}) =>
@@ -99,7 +106,9 @@ const tokens = (personId: string) => world.mailedTokens("unit", personId);
 const draft = async (unitId: string, person: string) => {
   const owner = (await world.registry.organisation(unitId))!;
   const begun = await beginNomination(world)({
-    ...{ id: anId("n", 7), award: "MERIT_CHAIR", owner },
+    id: anId("n", 7),
+    award: "MERIT_CHAIR",
+    owner,
     season: (await world.registry.season("dot-xuat"))!,
     nominee: { kind: "collective", name: owner.name },
     seat: { role: "officer", organisationId: unitId, personId: person, from: "2022-10-10" },
@@ -137,7 +146,9 @@ describe("a cooperative that is not listed", () => {
         .length,
     ).toBe(1);
     expect((await world.seatChanges.log()).at(-1)).toMatchObject({
-      ...{ kind: "added", actor: { personId: "lan" }, facts: { to: person } },
+      kind: "added",
+      actor: { personId: "lan" },
+      facts: { to: person },
     });
     const told = world.mails.filter(({ kind }) => kind === "unit-answered");
     expect(told.map(({ to }) => to.email)).toEqual([mai]);
@@ -158,7 +169,8 @@ describe("a cooperative that is not listed", () => {
     await byLink(tokens("binh")[0]!, { answer: "confirmed" });
     expect(await obstacles()).toEqual([]);
     expect(await world.nomination(7)).toMatchObject({
-      ...{ province: "Gia Lai", allianceId: "lm-gia-lai" },
+      province: "Gia Lai",
+      allianceId: "lm-gia-lai",
     });
   });
 

@@ -82,7 +82,8 @@ describe("a registry file that was changed and is loaded again", () => {
     });
     const nameOf = async (id: string) => (await world.registry.organisation(id))?.name;
     expect(await world.registry.organisation("htx-khac")).toMatchObject({
-      ...{ name: ended.name, until: ended.until },
+      name: ended.name,
+      until: ended.until,
     });
     expect((await world.registry.cluster(cluster!.id, 2022))?.leader).toBe("lm-kon-tum");
     expect(await nameOf(first!.id)).toBe("Liên minh HTX Việt Nam");

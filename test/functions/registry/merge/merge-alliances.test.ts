@@ -19,8 +19,11 @@ beforeEach(async () => {
 afterEach(() => world.close());
 
 const wanted = {
-  ...{ lead: "lm-gia-lai", name: "Liên minh HTX tỉnh Gia Lai", province: "Gia Lai" },
-  ...{ from: "2022-11-01", reason: "Nghị quyết 202" },
+  lead: "lm-gia-lai",
+  name: "Liên minh HTX tỉnh Gia Lai",
+  province: "Gia Lai",
+  from: "2022-11-01",
+  reason: "Nghị quyết 202",
 };
 const post = async (
   fields: Partial<typeof wanted> & { step?: string; shown?: string } = {},
@@ -64,7 +67,9 @@ describe("a merger of alliances", () => {
     await seats.answer("chu-tich", "agreed");
     await seats.answer("council-1", "refused");
     expect(await merger()).toMatchObject({
-      ...{ name: wanted.name, from: "2022-11-01", predecessors: ["lm-gia-lai", "lm-kon-tum"] },
+      name: wanted.name,
+      from: "2022-11-01",
+      predecessors: ["lm-gia-lai", "lm-kon-tum"],
     });
     expect(await world.registry.organisation("lm-kon-tum")).toMatchObject({ until: "2022-10-31" });
     expect(String((await seats.look("council-1")).body)).toContain("Đã đồng ý sáp nhập");
@@ -129,7 +134,8 @@ describe("a merger that was agreed to", () => {
     expect((await undo({ reason })).status).toBe(303);
     const events = await world.seatChanges.log();
     expect(events.at(-1)).toMatchObject({
-      ...{ kind: "unmerged", actor: { personId: "chu-tich" } },
+      kind: "unmerged",
+      actor: { personId: "chu-tich" },
       facts: { reason, proposedBy: "Trần Quản" },
     });
     // The same alliances may merge after all.
@@ -151,14 +157,22 @@ describe("a merger that was agreed to", () => {
 it("mistakes are told at their fields, and what was typed stays", async () => {
   await world.registry.merge(
     {
-      ...{ id: "lm-moi", kind: "provincial-alliance", name: "Liên minh mới", province: "Mới" },
-      ...{ from: "2022-09-01", predecessors: ["lm-dak-nong", "lm-lam-dong"], sample: false },
+      id: "lm-moi",
+      kind: "provincial-alliance",
+      name: "Liên minh mới",
+      province: "Mới",
+      from: "2022-09-01",
+      predecessors: ["lm-dak-nong", "lm-lam-dong"],
+      sample: false,
     },
     { actor: { kind: "system" }, facts: {} },
   );
   await world.sessions.save(
     aSession(undefined, {
-      ...{ id: anId("s", 2), opensAt: "2022-09-20T01:00:00.000Z", state: "announced", done: true },
+      id: anId("s", 2),
+      opensAt: "2022-09-20T01:00:00.000Z",
+      state: "announced",
+      done: true,
       electorate: [{ ...aVoter(1), organisationId: "lm-kon-tum" }],
     }),
   );

@@ -27,11 +27,20 @@ beforeAll(async () => {
   for (const [number, { name, province }] of asking.entries()) {
     const at = new Date(Date.parse("2022-10-01T01:00:00.000Z") + number * 60_000).toISOString();
     await world.registry.join({
-      ...{ id: `o-${number}`, kind: "cooperative", name, province, from: "2022-10-01" },
-      ...{ predecessors: [], sample: false },
+      id: `o-${number}`,
+      kind: "cooperative",
+      name,
+      province,
+      from: "2022-10-01",
+      predecessors: [],
+      sample: false,
       joining: {
-        ...{ personId: "hoa", position: "Giám đốc", unit: name, version: 1 },
-        ...{ at, due: "2022-10-17T09:59:59.999Z" },
+        personId: "hoa",
+        position: "Giám đốc",
+        unit: name,
+        version: 1,
+        at,
+        due: "2022-10-17T09:59:59.999Z",
       },
     });
   }

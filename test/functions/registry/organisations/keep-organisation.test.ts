@@ -53,7 +53,9 @@ describe("a provincial reviewer keeps the cooperatives of the own province", () 
     const fields = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
     expect((await keep(fields, "htx-po-ko")).status).toBe(303);
     expect(await world.registry.organisation("htx-po-ko")).toMatchObject({
-      ...{ name: "HTX Pô Kô mới", from: "2020-01-01", province: "Kon Tum" },
+      name: "HTX Pô Kô mới",
+      from: "2020-01-01",
+      province: "Kon Tum",
     });
     expect((await world.seatChanges.log()).at(-1)?.facts).toMatchObject({ reason: "Đổi tên" });
   });
@@ -63,7 +65,8 @@ describe("a provincial reviewer keeps the cooperatives of the own province", () 
       pastAwardsOf(world)({ kind: "collective", organisationId: "htx-po-ko", name });
     const before = await awarded("HTX Pô Kô");
     expect(before.map(({ award, nominee }) => [award, nominee])).toContainEqual([
-      ...["MERIT_BCH", "HTX Pô Kô"],
+      "MERIT_BCH",
+      "HTX Pô Kô",
     ]);
     for (const name of ["HTX Pô Kô mới", "HTX Pô Kô xanh"])
       await keep({ name, place: "", until: "", reason: "Đổi tên" }, "htx-po-ko");

@@ -40,13 +40,12 @@ describe("the own passkeys", () => {
     const asked = await challenge();
     const phone = anAuthenticator();
     for (const made of [
-      ...[
-        "",
-        "{}",
-        phone.makes("another challenge"),
-        phone.makes(asked, "https://suy-ton.example"),
-      ],
-      ...[phone.answers(asked), anAuthenticator("https://elsewhere.example").makes(asked)],
+      "",
+      "{}",
+      phone.makes("another challenge"),
+      phone.makes(asked, "https://suy-ton.example"),
+      phone.answers(asked),
+      anAuthenticator("https://elsewhere.example").makes(asked),
     ]) {
       expect((await post({ act: "add", name: "Điện thoại", made })).status).toBe(409);
     }
@@ -71,7 +70,9 @@ describe("the own passkeys", () => {
     const form = { act: "add", name: "Điện thoại", made: anAuthenticator().makes(asked) };
     const reply = await keepPasskeys(world)(
       visitBy(signedIn("admin"), {
-        ...{ ...admin, method: "POST", form: new URLSearchParams(form) },
+        ...admin,
+        method: "POST",
+        form: new URLSearchParams(form),
       }),
     );
     expect(reply.status).toBe(303);

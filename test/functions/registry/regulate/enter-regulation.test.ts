@@ -24,9 +24,16 @@ beforeAll(async () => {
 afterAll(() => world.close());
 
 const wanted = {
-  ...{ number: "45/QĐ-LMHTXVN", issuer: "Liên minh Hợp tác xã Việt Nam", from: "2022-10-20" },
-  ...{ note: "https://vca.example/45", passing: "percent", percent: "60", quorum: "" },
-  ...{ rounds: "same", awards: "FLAG_VCA", bodies: "cluster" },
+  number: "45/QĐ-LMHTXVN",
+  issuer: "Liên minh Hợp tác xã Việt Nam",
+  from: "2022-10-20",
+  note: "https://vca.example/45",
+  passing: "percent",
+  percent: "60",
+  quorum: "",
+  rounds: "same",
+  awards: "FLAG_VCA",
+  bodies: "cluster",
   absent: "same",
   basis: "same",
   ties: "same",

@@ -30,7 +30,8 @@ const scale = async (year: string, rows?: readonly string[], who = "an-lam-dong"
       method: "POST",
       uploaded: () =>
         Promise.resolve({
-          ...{ outcome: "read", fields: form },
+          outcome: "read",
+          fields: form,
           bytes: Buffer.from([heads, ...rows].join("\n")),
         }),
     }),

@@ -70,9 +70,14 @@ describe("opening a season", () => {
     expect((await visit(fields)).status).toBe(303);
     expect((await visit(fields)).status).toBe(303);
     expect(await world.registry.season("nam-2023")).toMatchObject({
-      ...{ name: "Năm 2023", year: 2023, opens: "2023-01-01", closes: "2023-12-31" },
-      ...{ campaignId: "phong-trao", flagsPerCluster: 2 },
-      ...{ awards: ["FLAG_VCA", "MERIT_CHAIR", "MEDAL_COOP"], daysPublished: 10 },
+      name: "Năm 2023",
+      year: 2023,
+      opens: "2023-01-01",
+      closes: "2023-12-31",
+      campaignId: "phong-trao",
+      flagsPerCluster: 2,
+      awards: ["FLAG_VCA", "MERIT_CHAIR", "MEDAL_COOP"],
+      daysPublished: 10,
     });
     expect((await world.registry.seasons()).filter(({ year }) => year === 2023)).toHaveLength(1);
   });
@@ -113,15 +118,23 @@ describe("opening a season", () => {
       {
         seasons: [
           {
-            ...{ id: "thi-dua-2030", name: "Thi đua 2030", kind: "annual", year: 2030 },
-            ...{ campaignId: "phong-trao-2030", opens: "2030-12-01", closes: "2031-02-28" },
-            ...{ awards: ["MERIT_CHAIR"], flagsPerCluster: 3 },
+            id: "thi-dua-2030",
+            name: "Thi đua 2030",
+            kind: "annual",
+            year: 2030,
+            campaignId: "phong-trao-2030",
+            opens: "2030-12-01",
+            closes: "2031-02-28",
+            awards: ["MERIT_CHAIR"],
+            flagsPerCluster: 3,
           },
         ],
         campaigns: [
           {
-            ...{ id: "phong-trao-2030", name: "Phong trào 2030" },
-            ...{ from: "2030-01-01", until: "2031-02-28" },
+            id: "phong-trao-2030",
+            name: "Phong trào 2030",
+            from: "2030-01-01",
+            until: "2031-02-28",
           },
         ],
       },
@@ -134,7 +147,8 @@ describe("opening a season", () => {
     fields.set("campaignName", "Phong trào 2031");
     expect((await visit(fields)).status).toBe(303);
     expect(await world.registry.campaign("phong-trao-2031")).toMatchObject({
-      ...{ from: "2031-01-01", until: "2032-02-28" },
+      from: "2031-01-01",
+      until: "2032-02-28",
     });
   });
 

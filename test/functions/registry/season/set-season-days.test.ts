@@ -16,7 +16,8 @@ const days = async (fields?: Record<string, string>, who = "desk", season = "nam
   pageOf(
     await setSeasonDays(world)(
       visitBy(signedIn(who), {
-        ...{ method: fields ? "POST" : "GET", params: { season } },
+        method: fields ? "POST" : "GET",
+        params: { season },
         form: new URLSearchParams(fields),
       }),
     ),
@@ -28,7 +29,8 @@ it("a season gets more time with a reason, and its campaign goes on as long", as
   // The same form may come twice.
   expect([(await days(longer)).status, (await days(longer)).status]).toEqual([303, 303]);
   expect(await world.registry.season("nam-2022")).toMatchObject({
-    ...{ opens: "2022-01-01", closes: "2026-01-15" },
+    opens: "2022-01-01",
+    closes: "2026-01-15",
   });
   expect(await world.registry.campaign("phong-trao")).toMatchObject({ until: "2026-01-15" });
   const log = await world.seatChanges.log();

@@ -21,7 +21,8 @@ export const listsOf = (stored: Omit<World, "makeWorkbook" | "readTable">) => {
     writeWorkbook({
       sheets: [
         {
-          ...{ name: "Danh sách", notes: [] },
+          name: "Danh sách",
+          notes: [],
           columns: sheetColumns.map((column) => sheetTexts.heads[column]),
           rows: rows.map((row) => sheetColumns.map((column) => row[column] ?? null)),
         },
@@ -52,7 +53,8 @@ export const listsOf = (stored: Omit<World, "makeWorkbook" | "readTable">) => {
       const bytes = file instanceof Uint8Array ? file : await written(file);
       const fields = new URLSearchParams();
       const reply = await takeSheet(world)({
-        ...{ ...visit(who, "/registry/sheet"), method: "POST" },
+        ...visit(who, "/registry/sheet"),
+        method: "POST",
         uploaded: () => Promise.resolve({ outcome: "read", bytes, fields }),
       });
       return {

@@ -16,8 +16,12 @@ afterEach(() => world.close());
 
 const reason = "Rà soát quý IV";
 const namYang = {
-  ...{ kind: "Hợp tác xã", name: "HTX Nam Yang", province: "Kon Tum", place: "xã Đắk Hà" },
-  ...{ officers: "Y Lụa; Y Hoa", emails: "Lua@namyang.example; hoa@poko.example" },
+  kind: "Hợp tác xã",
+  name: "HTX Nam Yang",
+  province: "Kon Tum",
+  place: "xã Đắk Hà",
+  officers: "Y Lụa; Y Hoa",
+  emails: "Lua@namyang.example; hoa@poko.example",
 };
 /** The cells of the page that need a correction, with what stands there. */
 const wrongIn = (page: string) =>
@@ -57,8 +61,10 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     const now = await lists.download("lan");
     expect(now).toContainEqual({ id: "htx-po-ko", ...rows[2], name: "HTX Pô Kô mới" });
     expect(now).toContainEqual({
-      ...{ ...namYang, id: expect.stringMatching(/^o-[0-9a-f]{16}$/) as string },
-      ...{ officers: "Y Hoa; Y Lụa", emails: "hoa@poko.example; lua@namyang.example" },
+      ...namYang,
+      id: expect.stringMatching(/^o-[0-9a-f]{16}$/) as string,
+      officers: "Y Hoa; Y Lụa",
+      emails: "hoa@poko.example; lua@namyang.example",
     });
     // What was sent before, without its new code, changes nothing more.
     expect(
@@ -115,7 +121,9 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
 
   it("is written to its end by whatever comes next, when its sender's page is cut off", async () => {
     const many = Array.from({ length: 120 }, (_, at) => ({
-      ...{ ...namYang, name: `HTX Măng Đen ${at}`, officers: `Y ${at}` },
+      ...namYang,
+      name: `HTX Măng Đen ${at}`,
+      officers: `Y ${at}`,
       emails: `y${at}@mang-den.example`,
     }));
     const { path } = await lists.send("lan", many);
@@ -124,7 +132,8 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     const renamed = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
     await keepOrganisation(world)(
       visitBy(signedIn("lan"), {
-        ...{ method: "POST", params: { organisation: "htx-po-ko" } },
+        method: "POST",
+        params: { organisation: "htx-po-ko" },
         form: new URLSearchParams(renamed),
       }),
     );

@@ -51,8 +51,14 @@ describe("the provinces of the registry", () => {
 
   it("end where somebody wrote a circle into the registry", () => {
     const [one, two] = ["one", "two"].map((id) => ({
-      ...{ id, kind: "provincial-alliance" as const, name: id, province: id, sample: false },
-      ...{ from: "2000-01-01", until: "2001-01-01", predecessors: [id === "one" ? "two" : "one"] },
+      id,
+      kind: "provincial-alliance" as const,
+      name: id,
+      province: id,
+      sample: false,
+      from: "2000-01-01",
+      until: "2001-01-01",
+      predecessors: [id === "one" ? "two" : "one"],
     }));
     expect(allianceLines([one!, two!], "2022-01-01").become("one")).toBeUndefined();
   });

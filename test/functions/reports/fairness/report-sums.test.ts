@@ -17,7 +17,10 @@ beforeEach(async () => {
 afterEach(() => world.close());
 
 const award = {
-  ...{ organisationId: "htx-po-ko", award: "FLAG_VCA", nominee: "HTX Pô Kô", year: 2021 },
+  organisationId: "htx-po-ko",
+  award: "FLAG_VCA",
+  nominee: "HTX Pô Kô",
+  year: 2021,
 };
 
 const counted = async () => ({
@@ -53,8 +56,15 @@ it("follow what happens, and count nothing twice", async () => {
   expect(await counted()).toMatchObject({
     nominations: [
       {
-        ...{ seasonId: "nam-2022", award: "FLAG_VCA", allianceId: "lm-kon-tum" },
-        ...{ nominated: 2, ended: 1, chosen: 1, firstTime: 1, cooperative: 1, chosenFirstTime: 0 },
+        seasonId: "nam-2022",
+        award: "FLAG_VCA",
+        allianceId: "lm-kon-tum",
+        nominated: 2,
+        ended: 1,
+        chosen: 1,
+        firstTime: 1,
+        cooperative: 1,
+        chosenFirstTime: 0,
       },
     ],
     awards: expect.arrayContaining([

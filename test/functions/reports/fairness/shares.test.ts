@@ -35,13 +35,11 @@ const someone = fc.record({
 type Someone = NonNullable<Nominated["standing"]> & Pick<Nominated, "allianceId" | "ending">;
 
 const sent = ({ firstTime, cooperative, ending, allianceId }: Someone, at: number): Nominated => ({
-  ...{
-    id: anId("n", at),
-    seasonId: "nam-2022",
-    award: "FLAG_VCA",
-    allianceId,
-    province: "Kon Tum",
-  },
+  id: anId("n", at),
+  seasonId: "nam-2022",
+  award: "FLAG_VCA",
+  allianceId,
+  province: "Kon Tum",
   nominee: { kind: "collective", name: "HTX", organisationId: "htx" },
   standing: { firstTime, cooperative },
   ...(ending && { ending }),
@@ -83,7 +81,10 @@ describe("shares", () => {
 });
 
 const award = (year: number, nominee = "HTX Pô Kô", code = "MERIT_BCH") => ({
-  ...{ organisationId: "htx", award: code, nominee, year },
+  organisationId: "htx",
+  award: code,
+  nominee,
+  year,
 });
 
 describe("the first time", () => {

@@ -151,19 +151,24 @@ describe("the sheet", () => {
     );
     const book = read(reply.body, { cellFormula: true });
     expect(book.SheetNames).toEqual([
-      ...[
-        "Tóm tắt",
-        "Luân phiên",
-        "Phiếu và điểm",
-        "Tự chấm và thẩm định",
-        "Tỷ lệ",
-        "Tỉnh, thành phố",
-      ],
+      "Tóm tắt",
+      "Luân phiên",
+      "Phiếu và điểm",
+      "Tự chấm và thẩm định",
+      "Tỷ lệ",
+      "Tỉnh, thành phố",
     ]);
     const rows = (name: string) =>
       utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1 });
     expect(rows("Luân phiên")).toContainEqual([
-      ...["Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên", "Lâm Đồng", 0, 0, 0, 1, 1, 2],
+      "Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên",
+      "Lâm Đồng",
+      0,
+      0,
+      0,
+      1,
+      1,
+      2,
     ]);
     expect(rows("Tỷ lệ").at(-1)).toEqual(["Hợp tác xã – Trong hồ sơ được khen", 2, 2, 100]);
     const names = rows("Phiếu và điểm").map((row) => row[4]);

@@ -49,12 +49,18 @@ export const grant = async (
 ): Promise<Decision> => {
   const [first] = honoured;
   const decision: Decision = {
-    ...{ seasonId: first!.roundId, award: first!.award, year: 2021, state: "approved" },
-    ...{ resumed: true, openedAt: world.clock.now(), version: 0 },
+    seasonId: first!.roundId,
+    award: first!.award,
+    year: 2021,
+    state: "approved",
+    resumed: true,
+    openedAt: world.clock.now(),
+    version: 0,
     awardees: honoured.map(({ house, name, person }, at) => ({
       nominationId: anId("n", at + 1),
       nominee: { kind: person ? "individual" : "collective", name, organisationId: house.id },
-      ...{ organisationName: house.name, province: house.province },
+      organisationName: house.name,
+      province: house.province,
     })),
     ...more,
   };
@@ -77,7 +83,8 @@ export const asked = (
   const { file, role = "desk", language = "vi" } = more;
   return showResults({ ...world, makeDocument: writeDocument, makeWorkbook: writeWorkbook })(
     visitBy(aViewer(role), {
-      ...{ query: new URLSearchParams(query), language },
+      query: new URLSearchParams(query),
+      language,
       params: file === undefined ? {} : { file },
     }),
   );

@@ -19,7 +19,10 @@ afterEach(() => world.close());
 
 const answer = (number: number, outcome: StageOutcome) =>
   answerStage(world)({
-    ...{ nominationId: anId("n", number), visit: 1, outcome, actor: { kind: "system" } },
+    nominationId: anId("n", number),
+    visit: 1,
+    outcome,
+    actor: { kind: "system" },
     event: { kind: "returned", facts: {} },
   });
 
@@ -53,12 +56,20 @@ it("count the first answer to a stage, what it asked for and how long it took", 
 it("are counted anew, and the same, for decisions of before they were kept", async () => {
   const nominee = { kind: "collective", name: "HTX", organisationId: "htx-po-ko" } as const;
   const decision = await world.decisions.save({
-    ...{ id: anId("d", 1), seasonId: "nam-2022", award: "FLAG_VCA", year: 2022 },
+    id: anId("d", 1),
+    seasonId: "nam-2022",
+    award: "FLAG_VCA",
+    year: 2022,
     awardees: ["htx-po-ko", "htx-khac", "lm-gia-lai"].map((organisationId, at) => ({
-      ...{ nominationId: anId("n", at + 1), nominee: { ...nominee, organisationId } },
-      ...{ organisationName: "HTX", province: at === 2 ? "Gia Lai" : "Kon Tum" },
+      nominationId: anId("n", at + 1),
+      nominee: { ...nominee, organisationId },
+      organisationName: "HTX",
+      province: at === 2 ? "Gia Lai" : "Kon Tum",
     })),
-    ...{ state: "approved", resumed: true, openedAt: world.clock.now(), version: 0 },
+    state: "approved",
+    resumed: true,
+    openedAt: world.clock.now(),
+    version: 0,
   });
   await world.decisions.number(decision, "2022-11-10");
   const before = await world.reportSums.granted("2022");

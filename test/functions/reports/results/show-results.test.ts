@@ -104,11 +104,21 @@ describe("other periods", () => {
     expect(await said()).toContain("nhiệm vụ công tác 6 tháng đầu năm 2022");
     const { number, awardees } = decision;
     await grant(world, [aDeed()], {
-      ...{ id: anId("d", 51), date: "2022-02-01", awardees },
+      id: anId("d", 51),
+      date: "2022-02-01",
+      awardees,
       amends: {
-        ...{ act: "revoke", decisionId: decision.id, number: number!, date: decision.date! },
-        ...{ subject: "-", changes: [], lines: [{ name: "-" }], whole: true },
-        ...{ reason: "-", basis: "-", askedBy: "-" },
+        act: "revoke",
+        decisionId: decision.id,
+        number: number!,
+        date: decision.date!,
+        subject: "-",
+        changes: [],
+        lines: [{ name: "-" }],
+        whole: true,
+        reason: "-",
+        basis: "-",
+        askedBy: "-",
       },
     });
     expect(await said()).toContain("chưa có quyết định khen thưởng nào");

@@ -5,12 +5,21 @@ import type { Waiting } from "../../../../schemas/stage.ts";
 import { halfYear } from "./half-year.ts";
 
 const dealt = (allianceId: string, inTime: number, late: number): Past => ({
-  ...{ stage: "province-review", allianceId, advanced: inTime + late, late },
-  ...{ returned: 0, rejected: 0, "not-chosen": 0 },
+  stage: "province-review",
+  allianceId,
+  advanced: inTime + late,
+  late,
+  returned: 0,
+  rejected: 0,
+  "not-chosen": 0,
 });
 const waits = (placeId: string, count: number): Waiting => ({
-  ...{ seasonId: "nam-2022", awaited: "province-review", placeId, count },
-  ...{ since: "2022-04-04", due: "2022-04-12" },
+  seasonId: "nam-2022",
+  awaited: "province-review",
+  placeId,
+  count,
+  since: "2022-04-04",
+  due: "2022-04-12",
 });
 
 describe("what will be late", () => {

@@ -45,7 +45,9 @@ export const halfYear = (seed: number) => {
   const routeOf = ({ house, award }: Planned): StageName[] => [
     ...(house.kind === "cooperative" ? (["province-review"] as const) : []),
     ...(award === "FLAG_VCA" && house.kind !== "unit" ? (["cluster-vote"] as const) : []),
-    ...(["appraisal", "council-vote", "decision"] as const),
+    "appraisal",
+    "council-vote",
+    "decision",
   ];
   let queue = plan.nominations.map((one) => ({
     route: routeOf(one),
@@ -96,15 +98,25 @@ export const halfYear = (seed: number) => {
     const past = waits
       .filter(({ answered }) => answered <= day)
       .map(({ awaited: stage, allianceId, due, answered }): Past => ({
-        ...{ stage, allianceId, advanced: 1, returned: 0, rejected: 0, "not-chosen": 0 },
+        stage,
+        allianceId,
+        advanced: 1,
+        returned: 0,
+        rejected: 0,
+        "not-chosen": 0,
         late: Number(answered > due),
       }));
     const open = waits.filter(({ opened, answered }) => opened <= day && answered > day);
     return {
-      ...{ past, today: workingDays[day]! },
+      past,
+      today: workingDays[day]!,
       waiting: open.map((one): Waiting & { readonly late: boolean } => ({
-        ...{ seasonId: "2021", awaited: one.awaited, placeId: one.placeId, count: 1 },
-        ...{ since: workingDays[one.opened]!, due: workingDays[one.due]! },
+        seasonId: "2021",
+        awaited: one.awaited,
+        placeId: one.placeId,
+        count: 1,
+        since: workingDays[one.opened]!,
+        due: workingDays[one.due]!,
         late: one.answered > one.due,
       })),
     };

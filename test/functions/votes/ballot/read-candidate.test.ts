@@ -45,7 +45,9 @@ beforeAll(async () => {
     after: { ...before, dossierHash: hash },
     events: [
       {
-        ...{ kind: "office-asked", at: before.createdAt, actor: { kind: "system" } },
+        kind: "office-asked",
+        at: before.createdAt,
+        actor: { kind: "system" },
         facts: { office: "Chi cục Thuế", question: "?", due: "2022-10-07T16:59:59.999Z" },
       },
     ],
@@ -54,8 +56,13 @@ beforeAll(async () => {
   });
   await world.registry.keepPledge(
     {
-      ...{ campaignId: "phong-trao", year: 2022, organisationId: "htx-kon-tum", version: 0 },
-      ...{ name: "HTX kon-tum", allianceId: "lm-kon-tum", titles: ["FLAG_VCA"] },
+      campaignId: "phong-trao",
+      year: 2022,
+      organisationId: "htx-kon-tum",
+      version: 0,
+      name: "HTX kon-tum",
+      allianceId: "lm-kon-tum",
+      titles: ["FLAG_VCA"],
       targets: [{ name: "Thành viên mới", unit: "người", figure: 45 }],
       signed: { personId: "an", name: "An", position: "Giám đốc", at: before.createdAt },
     },

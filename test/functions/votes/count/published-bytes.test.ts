@@ -20,8 +20,14 @@ const today = "2022-12-31";
 
 const sheetAndPage = async (session: Session) => {
   const report = fairnessReport({
-    ...{ period, today, alliances: [], clusters: [], nominated: [], awards: [] },
-    ...{ compared: votesAndScores(session), unread: false },
+    period,
+    today,
+    alliances: [],
+    clusters: [],
+    nominated: [],
+    awards: [],
+    compared: votesAndScores(session),
+    unread: false,
   });
   expect(report.comparisons.length).toBeGreaterThan(0);
   const page = ReportFairnessPage({ frame: { ...frame, viewer: reader }, report, years: [2022] });
@@ -45,8 +51,12 @@ afterAll(() => void vi.useRealTimers());
 const published = async (cast: readonly Ballot[], markers: readonly string[]) => {
   const { announced, minutes } = await announcedInOrder(cast, markers);
   const page = SessionPage({
-    ...{ frame: { ...frame, viewer: reader }, session: announced, seasonName: "Năm 2022" },
-    ...{ openedBy: "Bàn", box: undefined, shown: "announced" },
+    frame: { ...frame, viewer: reader },
+    session: announced,
+    seasonName: "Năm 2022",
+    openedBy: "Bàn",
+    box: undefined,
+    shown: "announced",
   });
   const [sheet, fairness] = await sheetAndPage(announced);
   const sums = [

@@ -23,8 +23,12 @@ const count = (
   frozen: string[] = [],
 ) =>
   tally({
-    ...{ session, round, day, ballots: ballots(...written) },
-    ...{ gone: new Set(gone), frozen: new Set(frozen) },
+    session,
+    round,
+    day,
+    ballots: ballots(...written),
+    gone: new Set(gone),
+    frozen: new Set(frozen),
   });
 
 const outcomes = (...args: Parameters<typeof count>) =>

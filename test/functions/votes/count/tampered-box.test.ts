@@ -44,7 +44,8 @@ const counted = async (
 const forged = ({ id, keys }: Session, at: number): SealedBallot => {
   const receipt = `FORGED${at}`.padEnd(16, "2");
   const answers = [1, 2].map((one) => ({
-    ...{ nominationId: anId("n", one), choice: "disagree" as const },
+    nominationId: anId("n", one),
+    choice: "disagree" as const,
   }));
   const ballot = { sessionId: id, round: 1, receipt, answers };
   const envelope = world.ballotSealer.seal(ballot, keys[0]!.publicKey, 2);
@@ -65,7 +66,10 @@ describe("a box in which", () => {
 
   it("thirty voted at the same moment decides, too", async () => {
     const { id } = await votedSession(world, {
-      ...{ number: ++number, voters: 30, nominees: 2, atOnce: true },
+      number: ++number,
+      voters: 30,
+      nominees: 2,
+      atOnce: true,
     });
     const result = await countRound(world)((await world.sessions.find(id))!, 1);
     expect([result.present, result.damage]).toEqual([30, undefined]);

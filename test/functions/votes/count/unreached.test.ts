@@ -34,7 +34,8 @@ const visit = async (personId: string, fields?: Record<string, string>) => {
   const viewer = { person, seats: await world.registry.seatsOf(personId, "2022-10-10") };
   const path = `/sessions/${anId("s", 1)}`;
   return visitBy(viewer, {
-    ...{ path, params: { id: anId("s", 1) } },
+    path,
+    params: { id: anId("s", 1) },
     ...(fields && { method: "POST" as const, form: new URLSearchParams(fields) }),
   });
 };

@@ -47,12 +47,17 @@ it("lets a deputy go on in the second round, while the member may still take it 
   const counted = await world.session(1);
   const result = counted.results[0]!;
   await world.sessions.save({
-    ...{ ...counted, state: "open", round: 2, closesAt },
+    ...counted,
+    state: "open",
+    round: 2,
+    closesAt,
     results: [
       {
         ...result,
         candidates: result.candidates.map((one) => ({
-          ...{ ...one, outcome: "second-round", why: "tie-at-last-place" },
+          ...one,
+          outcome: "second-round",
+          why: "tie-at-last-place",
         })),
       },
     ],

@@ -70,7 +70,8 @@ describe("naming a deputy", () => {
     expect(deputyTokens("thay@kon-tum.example")).toHaveLength(1);
     expect(world.mails.filter(({ kind }) => kind === "deputy-named")).toHaveLength(1);
     const other = await deputyPage("an-kon-tum", {
-      ...{ step: "name", ...who },
+      step: "name",
+      ...who,
       email: "khac@kon-tum.example",
     });
     expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(who.name)]);
@@ -132,12 +133,18 @@ describe("the deputy's ballot", () => {
   it("is the member's, recused from what either of them is", async () => {
     // A reviewer of Đắk Lắk stands in for Đắk Nông: of a registered person the seats count.
     await world.registry.load({
-      ...{ organisations: [], clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+      organisations: [],
+      clusters: [],
+      campaigns: [],
+      seasons: [],
+      pastAwards: [],
       people: [{ id: "em-dak-lak", name: "Em", email: "em@dak-lak.example" }],
       roles: [
         {
-          ...{ role: "reviewer", organisationId: "lm-dak-lak" },
-          ...{ personId: "em-dak-lak", from: "2020-01-01" },
+          role: "reviewer",
+          organisationId: "lm-dak-lak",
+          personId: "em-dak-lak",
+          from: "2020-01-01",
         },
       ],
     });

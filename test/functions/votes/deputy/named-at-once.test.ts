@@ -14,15 +14,21 @@ beforeAll(async () => {
   await world.nominate(2, "gia-lai");
   await world.nominate(3, "dak-lak");
   await world.registry.load({
-    ...{ organisations: [], clusters: [], campaigns: [], seasons: [], pastAwards: [] },
+    organisations: [],
+    clusters: [],
+    campaigns: [],
+    seasons: [],
+    pastAwards: [],
     people: members.map((one) => ({
       id: `em-${one}`,
       name: `Em ${one}`,
       email: `${one}@em.example`,
     })),
     roles: members.map((one) => ({
-      ...{ role: "reviewer", organisationId: "lm-kon-tum" },
-      ...{ personId: `em-${one}`, from: "2020-01-01" },
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      personId: `em-${one}`,
+      from: "2020-01-01",
     })),
   });
   await world.open(1);

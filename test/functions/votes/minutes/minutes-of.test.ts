@@ -14,7 +14,9 @@ describe("the minutes of a cluster", () => {
   it("rest on the regulations of the day of the session", () => {
     expect(paper.bases.map((basis) => /\d+\/[^ ]+/u.exec(basis)?.[0] ?? basis)).toEqual([
       "Căn cứ Luật Thi đua, khen thưởng",
-      ...["91/2017/NĐ-CP", "429/QĐ-LMHTXVN", "172/LMHTXVN-TCCB"],
+      "91/2017/NĐ-CP",
+      "429/QĐ-LMHTXVN",
+      "172/LMHTXVN-TCCB",
     ]);
   });
 
@@ -68,8 +70,10 @@ it("tell the numbers where the share of women parted nominees who were equal", (
   });
   const [first] = paper.rounds;
   expect(first?.lists[0]?.nominees.map(({ outcome }) => outcome)).toEqual([
-    ...["Được chọn", "Được chọn"],
-    ...["Được chọn, theo tỷ lệ nữ", "Xếp sau, theo tỷ lệ nữ"],
+    "Được chọn",
+    "Được chọn",
+    "Được chọn, theo tỷ lệ nữ",
+    "Xếp sau, theo tỷ lệ nữ",
   ]);
   expect(first?.ranking?.lead).toContain(
     "từ 70% là nữ, theo Điều 4 Nghị định số 152/2025/NĐ-CP: HTX đan len Quý Anh (31/40 người là nữ); HTX Công bằng Thuận An (6/12 người là nữ).",
@@ -116,8 +120,11 @@ describe("the minutes of a tie", () => {
       keptBack: { reason: "Đơn vị xin hoãn.", nominees },
       cancelledBefore: [
         {
-          ...{ title: "Phiên đầu", by: "voter-2", at: "2022-10-09T02:00:00.000Z" },
-          ...{ reason: "Thiếu một đề nghị.", cast: 3 },
+          title: "Phiên đầu",
+          by: "voter-2",
+          at: "2022-10-09T02:00:00.000Z",
+          reason: "Thiếu một đề nghị.",
+          cast: 3,
         },
       ],
     });

@@ -47,7 +47,8 @@ it("a unit of an award without places hears of it with the results, if no later 
     [6, "dak-lak"],
   ] as const) {
     await world.nominate(number, province, {
-      ...{ award: "MERIT_BCH", ownerId: "htx-po-ko" },
+      award: "MERIT_BCH",
+      ownerId: "htx-po-ko",
       route: [{ name: "council-vote", secondsToAnswer: 1000 }],
     });
   }

@@ -58,7 +58,10 @@ describe("sessions that are opened at one moment", () => {
   };
 
   const frozen: Nomination["frozen"] = {
-    ...{ kind: "complaint", paper: "Đơn số 1", note: "Chờ kết luận", by: "desk" },
+    kind: "complaint",
+    paper: "Đơn số 1",
+    note: "Chờ kết luận",
+    by: "desk",
     at: "2022-10-10T01:00:00.000Z",
   };
 

@@ -181,7 +181,9 @@ describe("whoever runs a session", () => {
         await papers.enter(leader, member),
       ];
       return replies.map(({ status, headers, body }) => [
-        ...[status, bare(headers?.["location"], member), bare(body, member)],
+        status,
+        bare(headers?.["location"], member),
+        bare(body, member),
       ]);
     };
     const [voted, not] = [await told("an-dak-lak"), await told("an-dak-nong")];

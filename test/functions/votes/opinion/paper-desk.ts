@@ -42,8 +42,10 @@ export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
     const seats = await world.registry.seatsOf(viewer, "2022-10-10");
     const path = `/sessions/${session}/opinions/${member}${more.scan === true ? "/scan" : ""}`;
     return {
-      ...{ method: fields ? ("POST" as const) : ("GET" as const), path },
-      ...{ params: { id: session, person: member }, query: new URLSearchParams(more.query ?? "") },
+      method: fields ? ("POST" as const) : ("GET" as const),
+      path,
+      params: { id: session, person: member },
+      query: new URLSearchParams(more.query ?? ""),
       form: new URLSearchParams(fields ?? {}),
       viewer: { person, seats },
       frame: { language: "vi" as const, path, nonce: "nonce", mock: true },
@@ -64,8 +66,13 @@ export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
     const key = form.fields["key"] ?? "";
     store.set(key, name);
     const inspected = {
-      ...{ outcome: "accepted", type: "pdf", mediaType: "application/pdf", pages: 1, size: 7 },
-      ...{ sha256: "b".repeat(64), ...found },
+      outcome: "accepted",
+      type: "pdf",
+      mediaType: "application/pdf",
+      pages: 1,
+      size: 7,
+      sha256: "b".repeat(64),
+      ...found,
     } as Inspection;
     const check = checkFile({ ...world, files, inspector: () => Promise.resolve(inspected) });
     const event = { bucket: "dossiers", key, versionId: `v${(uploads += 1)}` };
@@ -80,7 +87,11 @@ export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
     enter(viewer, member, { step: "record", scan: await scanId(member), ...answers });
 
   return {
-    ...{ enter, files, send, scanId, record },
+    enter,
+    files,
+    send,
+    scanId,
+    record,
     list: async (viewer: string) =>
       String((await listOpinions(world)(await visitOf(viewer, viewer))).body),
     /** The member's own page of what was typed in. */

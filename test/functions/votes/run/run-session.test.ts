@@ -70,7 +70,10 @@ describe("while a session is open", () => {
     expect((await remind({ number: "1" })).status).toBe(303);
     expect((await remind({ number: "1" })).status).toBe(303);
     expect(readersOf(mailsOf("ballot-reminder"))).toEqual([
-      ...["an-dak-lak", "an-dak-nong", "an-gia-lai", "an-lam-dong"],
+      "an-dak-lak",
+      "an-dak-nong",
+      "an-gia-lai",
+      "an-lam-dong",
     ]);
     expect((await world.session(1)).reminders).toHaveLength(1);
     expect((await world.vote(linkVisit(before))).status).toBe(410);
@@ -102,7 +105,7 @@ describe("while a session is open", () => {
     const told = mailsOf("ballot-extended");
     expect(told).toHaveLength(5);
     const withLink = told.filter(({ text }) => text.includes("/ballot/"));
-    expect(readersOf(withLink)).toEqual([...["an-dak-lak", "an-dak-nong", "an-lam-dong"]]);
+    expect(readersOf(withLink)).toEqual(["an-dak-lak", "an-dak-nong", "an-lam-dong"]);
     const stale = await extend({ ...later, date: "2022-10-19" });
     expect([stale.status, String(stale.body).includes("Phiên vừa có thay đổi")]).toEqual([
       409,
@@ -158,13 +161,20 @@ describe("a session that ends before its time", () => {
     expect((await cancel({ reason: "Danh sách thiếu một đề nghị" })).status).toBe(303);
     expect((await cancel({ reason: "Lần nữa" })).status).toBe(303);
     expect(await world.session(1)).toMatchObject({
-      ...{ state: "cancelled", keys: [], results: [] },
+      state: "cancelled",
+      keys: [],
+      results: [],
       cancelled: { by: "desk", reason: "Danh sách thiếu một đề nghị", cast: 1 },
     });
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
     expect(readersOf(mailsOf("session-cancelled"))).toEqual([
-      ...["an-dak-lak", "an-dak-nong", "an-gia-lai", "an-kon-tum", "an-lam-dong", "desk"],
+      "an-dak-lak",
+      "an-dak-nong",
+      "an-gia-lai",
+      "an-kon-tum",
+      "an-lam-dong",
+      "desk",
     ]);
     await world.steps.announce({ sessionId: session });
     expect(mailsOf("session-cancelled")).toHaveLength(6);
@@ -278,7 +288,8 @@ describe("a session that ends before its time", () => {
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
     expect((await world.session(1)).results[0]?.candidates.map(({ why }) => why)).toEqual([
-      ...["withdrawn", "withdrawn"],
+      "withdrawn",
+      "withdrawn",
     ]);
   });
 });

@@ -75,7 +75,9 @@ describe("a tie that two rounds have left", () => {
     });
     const told = async (number: number) =>
       (await world.nominations.events(id(number))).map(({ kind, facts }) => [
-        ...[kind, facts["chair"], facts["chairReason"]],
+        kind,
+        facts["chair"],
+        facts["chairReason"],
       ]);
     expect(await told(4)).toEqual([["voted", "Ủy viên 1", reason]]);
     expect(await told(5)).toEqual([["not-chosen", "Ủy viên 1", reason]]);
