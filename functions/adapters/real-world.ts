@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { once } from "../frame/once.ts";
 import { setting } from "../frame/setting.ts";
-import type * as ports from "../world.ts";
+import { provide } from "../frame/given.ts";
 import type { drawDecision as decisionMaker } from "./paper/draw-decision.ts";
 import { dynamoBallotBoxes } from "./ballots/dynamo-ballot-boxes.ts";
 import { dynamoChanges } from "./dynamo-changes.ts";
@@ -58,33 +58,33 @@ import { writeWorkbook } from "./write-workbook.ts";
 
 const workTable = /* @__PURE__ */ once(() => dynamoWorkTable(setting("TABLE_NAME")));
 
-export const clock = (): ports.Clock => systemClock;
-export const random = (): ports.Random => systemRandom;
-export const pause = (): ports.World["pause"] => sleep;
-export const digester = (): ports.Digester => digest;
-export const publicUrl = (): string => setting("PUBLIC_URL");
+export const clock = /* @__PURE__ */ provide("clock", () => systemClock);
+export const random = /* @__PURE__ */ provide("random", () => systemRandom);
+export const pause = /* @__PURE__ */ provide("pause", () => sleep);
+export const digester = /* @__PURE__ */ provide("digester", () => digest);
+export const publicUrl = /* @__PURE__ */ provide("publicUrl", () => setting("PUBLIC_URL"));
 
-export const registry = /* @__PURE__ */ once((): ports.Registry =>
+export const registry = /* @__PURE__ */ provide("registry", () =>
   dynamoRegistry(workTable(), systemClock),
 );
-export const registrySheets = /* @__PURE__ */ once((): ports.RegistrySheets =>
+export const registrySheets = /* @__PURE__ */ provide("registrySheets", () =>
   dynamoRegistrySheets(workTable(), systemClock),
 );
-export const reportSums = /* @__PURE__ */ once((): ports.ReportSums =>
+export const reportSums = /* @__PURE__ */ provide("reportSums", () =>
   dynamoReportSums(workTable()),
 );
-export const seatChanges = /* @__PURE__ */ once((): ports.SeatChanges =>
+export const seatChanges = /* @__PURE__ */ provide("seatChanges", () =>
   dynamoSeatChanges(workTable()),
 );
-export const nominations = /* @__PURE__ */ once((): ports.Nominations =>
+export const nominations = /* @__PURE__ */ provide("nominations", () =>
   dynamoNominations(workTable()),
 );
-export const stalls = /* @__PURE__ */ once((): ports.Stalls => dynamoStalls(workTable()));
-export const standings = /* @__PURE__ */ once((): ports.Standings => dynamoStandings(workTable()));
-export const peopleLists = /* @__PURE__ */ once((): ports.PeopleLists =>
+export const stalls = /* @__PURE__ */ provide("stalls", () => dynamoStalls(workTable()));
+export const standings = /* @__PURE__ */ provide("standings", () => dynamoStandings(workTable()));
+export const peopleLists = /* @__PURE__ */ provide("peopleLists", () =>
   dynamoPeopleLists(workTable()),
 );
-export const links = /* @__PURE__ */ once((): ports.Links =>
+export const links = /* @__PURE__ */ provide("links", () =>
   dynamoLinks(workTable(), () => accessCheck()()),
 );
 const accessCheck = /* @__PURE__ */ once(() => kmsEllipticCheck(setting("ACCESS_KEY_ID")));
@@ -93,45 +93,45 @@ const accessStamping: Stamping = {
   stamp: (thing) => accessStamp()(thing),
   check: () => accessCheck()(),
 };
-export const sessions = /* @__PURE__ */ once((): ports.Sessions => dynamoSessions(workTable()));
-export const ballotBoxes = /* @__PURE__ */ once((): ports.BallotBoxes =>
+export const sessions = /* @__PURE__ */ provide("sessions", () => dynamoSessions(workTable()));
+export const ballotBoxes = /* @__PURE__ */ provide("ballotBoxes", () =>
   dynamoBallotBoxes(setting("BALLOT_TABLE_NAME"), setting("TABLE_NAME")),
 );
-export const seating = /* @__PURE__ */ once((): ports.Seating =>
+export const seating = /* @__PURE__ */ provide("seating", () =>
   dynamoSeating(setting("BALLOT_TABLE_NAME"), setting("TABLE_NAME")),
 );
-export const ballotSealer = (): ports.BallotSealer => ({
+export const ballotSealer = /* @__PURE__ */ provide("ballotSealer", () => ({
   seal: sealBallot,
   receipt: receiptOf,
   wrap: wrapBallot,
   id: ballotId,
   code: entryCode,
-});
-export const readingSealer = (): ports.ReadingSealer => sealer;
-export const ballotKeys = /* @__PURE__ */ once((): ports.BallotKeys =>
+}));
+export const readingSealer = /* @__PURE__ */ provide("readingSealer", () => sealer);
+export const ballotKeys = /* @__PURE__ */ provide("ballotKeys", () =>
   kmsBallotKeys(setting("BALLOT_KEY_ID"), () => stampCheck()()),
 );
 const stampCheck = /* @__PURE__ */ once(() => kmsEllipticCheck(setting("STAMP_KEY_ID")));
-export const stampBallot = /* @__PURE__ */ once((): ports.BallotStamper =>
+export const stampBallot = /* @__PURE__ */ provide("stampBallot", () =>
   kmsBallotStamper(setting("STAMP_KEY_ID")),
 );
-export const castSeals = /* @__PURE__ */ once((): ports.CastSeals =>
+export const castSeals = /* @__PURE__ */ provide("castSeals", () =>
   s3CastSeals(setting("DECISION_BUCKET"), {
     stamp: kmsEllipticSigner(setting("STAMP_KEY_ID")),
     check: kmsEllipticCheck(setting("STAMP_KEY_ID")),
   }),
 );
-export const decisions = /* @__PURE__ */ once((): ports.Decisions =>
+export const decisions = /* @__PURE__ */ provide("decisions", () =>
   dynamoDecisions(workTable(), systemClock),
 );
-export const executions = /* @__PURE__ */ once((): ports.Executions =>
+export const executions = /* @__PURE__ */ provide("executions", () =>
   sfnExecutions({
     nomination: () => setting("NOMINATION_MACHINE_ARN"),
     session: () => setting("SESSION_MACHINE_ARN"),
     decision: () => setting("DECISION_MACHINE_ARN"),
   }),
 );
-export const mailer = /* @__PURE__ */ once((): ports.Mailer =>
+export const mailer = /* @__PURE__ */ provide("mailer", () =>
   sesMailer(
     workTable(),
     { clock: systemClock, random: systemRandom, stamp: accessStamping.stamp },
@@ -141,61 +141,71 @@ export const mailer = /* @__PURE__ */ once((): ports.Mailer =>
     },
   ),
 );
-export const mailRecords = /* @__PURE__ */ once((): ports.MailRecords =>
+export const mailRecords = /* @__PURE__ */ provide("mailRecords", () =>
   dynamoMailRecords(workTable()),
 );
-export const files = /* @__PURE__ */ once((): ports.DossierFiles =>
+export const files = /* @__PURE__ */ provide("files", () =>
   s3DossierFiles(setting("DOSSIER_BUCKET"), systemRandom),
 );
-export const opinionScans = /* @__PURE__ */ once((): ports.OpinionScans =>
+export const opinionScans = /* @__PURE__ */ provide("opinionScans", () =>
   dynamoOpinionScans(workTable()),
 );
-export const inspector = (): ports.Inspector => inspectFile;
+export const inspector = /* @__PURE__ */ provide("inspector", () => inspectFile);
 // What draws is larger than all else, and loaded by whoever asks for a paper.
-export const drawCertificates = (): ports.World["drawCertificates"] => async (paper) =>
-  (await import("./paper/draw-certificates.ts")).drawCertificates(paper);
-export const drawDecision = (): ports.World["drawDecision"] => makeDecision;
+export const drawCertificates = /* @__PURE__ */ provide(
+  "drawCertificates",
+  () => async (paper) => (await import("./paper/draw-certificates.ts")).drawCertificates(paper),
+);
+export const drawDecision = /* @__PURE__ */ provide("drawDecision", () => makeDecision);
 const makeDecision = async (...given: Parameters<typeof decisionMaker>) =>
   (await import("./paper/draw-decision.ts")).drawDecision(...given);
-export const drawCode = (): ports.World["drawCode"] => codeOf;
-export const drawLetter = (): ports.World["drawLetter"] => async (paper) =>
-  (await import("./paper/draw-letter.ts")).drawLetter(paper);
-export const drawMinutes = (): ports.World["drawMinutes"] => async (paper) =>
-  (await import("./paper/draw-minutes.ts")).drawMinutes(paper);
-export const makeDocument = (): ports.DocumentMaker => async (document) =>
-  (await import("./write-document.ts")).writeDocument(document);
-export const makeWorkbook = (): ports.WorkbookMaker => writeWorkbook;
-export const mode = (): ports.World["mode"] => (sealed() ? "configured" : "mock");
+export const drawCode = /* @__PURE__ */ provide("drawCode", () => codeOf);
+export const drawLetter = /* @__PURE__ */ provide(
+  "drawLetter",
+  () => async (paper) => (await import("./paper/draw-letter.ts")).drawLetter(paper),
+);
+export const drawMinutes = /* @__PURE__ */ provide(
+  "drawMinutes",
+  () => async (paper) => (await import("./paper/draw-minutes.ts")).drawMinutes(paper),
+);
+export const makeDocument = /* @__PURE__ */ provide(
+  "makeDocument",
+  () => async (document) => (await import("./write-document.ts")).writeDocument(document),
+);
+export const makeWorkbook = /* @__PURE__ */ provide("makeWorkbook", () => writeWorkbook);
+export const mode = /* @__PURE__ */ provide("mode", () => (sealed() ? "configured" : "mock"));
 const sealed = (): boolean => setting("SEAL_MODE") === "configured";
 const timeUrl = (): string => setting("TSA_URL");
 const sealFiles = /* @__PURE__ */ once(() => s3Seal(setting("DECISION_BUCKET")));
 /** Draws what is issued: with the organisation's own seal and signature where they are configured. */
-export const drawSealedDecision = (): ports.World["drawDecision"] => async (paper) =>
-  makeDecision(paper, paper.mode === "configured" ? await stamps() : {});
+export const drawSealedDecision = /* @__PURE__ */ provide(
+  "drawDecision",
+  () => async (paper) => makeDecision(paper, paper.mode === "configured" ? await stamps() : {}),
+);
 const stamps = async () => {
   const { seal, signature } = await sealFiles()();
   return { ...(seal && { seal }), ...(signature && { signature }) };
 };
-export const sign = /* @__PURE__ */ once((): ports.DecisionSigner =>
+export const sign = /* @__PURE__ */ provide("sign", () =>
   kmsDecisionSigner(setting("SIGNING_KEY_ID"), {
     seal: sealed() ? sealFiles() : undefined,
     time: timeUrl() === "" ? undefined : { url: timeUrl(), roots: sealFiles() },
   }),
 );
 /** The samples have no fault: they claim nothing. */
-export const sealCheck = /* @__PURE__ */ once((): ports.SealCheck | undefined =>
+export const sealCheck = /* @__PURE__ */ provide("sealCheck", () =>
   sealed() ? kmsSealCheck(setting("SIGNING_KEY_ID"), sealFiles(), timeUrl() !== "") : undefined,
 );
-export const readSignature = (): ports.SignatureReader => async (pdf) => {
+export const readSignature = /* @__PURE__ */ provide("readSignature", () => async (pdf) => {
   const { readSignature: reader } = await import("./signature/read-signature.ts");
   return reader(sealed() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
-};
-export const readPaper = (): ports.PaperReader => paperReader;
-export const readTable = (): ports.TableReader => tableReader;
-export const signingKey = /* @__PURE__ */ once((): ports.SigningKey =>
+});
+export const readPaper = /* @__PURE__ */ provide("readPaper", () => paperReader);
+export const readTable = /* @__PURE__ */ provide("readTable", () => tableReader);
+export const signingKey = /* @__PURE__ */ provide("signingKey", () =>
   kmsSigningKey(setting("SIGNING_KEY_ID")),
 );
-export const dataFormat = /* @__PURE__ */ once((): ports.DataFormatStore =>
+export const dataFormat = /* @__PURE__ */ provide("dataFormat", () =>
   dynamoDataFormat({
     table: workTable(),
     scanner: tableScanner(setting("TABLE_NAME")),
@@ -203,32 +213,32 @@ export const dataFormat = /* @__PURE__ */ once((): ports.DataFormatStore =>
     signAccess: accessStamping.stamp,
   }),
 );
-export const movedHeads = /* @__PURE__ */ once((): ports.MovedHeads =>
+export const movedHeads = /* @__PURE__ */ provide("movedHeads", () =>
   dynamoMovedHeads(workTable()),
 );
-export const checkpoints = /* @__PURE__ */ once((): ports.Checkpoints =>
+export const checkpoints = /* @__PURE__ */ provide("checkpoints", () =>
   s3Checkpoints(setting("DECISION_BUCKET"), {
     sign: kmsEllipticSigner(setting("CHECKPOINT_KEY_ID")),
     check: kmsEllipticCheck(setting("CHECKPOINT_KEY_ID")),
   }),
 );
-export const provingKeys = (): ports.ProvingKeys => async () => ({
-  decisions: await signingKey()(),
+export const provingKeys = /* @__PURE__ */ provide("provingKeys", () => async () => ({
+  decisions: await signingKey.get()(),
   stamps: await kmsSigningKey(setting("STAMP_KEY_ID"))(),
   checkpoints: await kmsSigningKey(setting("CHECKPOINT_KEY_ID"))(),
-});
-export const archive = /* @__PURE__ */ once((): ports.DecisionArchive =>
+}));
+export const archive = /* @__PURE__ */ provide("archive", () =>
   s3DecisionArchive(setting("DECISION_BUCKET")),
 );
-export const passkeys = /* @__PURE__ */ once((): ports.Passkeys =>
+export const passkeys = /* @__PURE__ */ provide("passkeys", () =>
   webauthnPasskeys(workTable(), systemClock, setting("PUBLIC_URL"), {
     ...accessStamping,
     removals: s3LockedMarks(setting("DECISION_BUCKET"), accessStamping),
   }),
 );
-export const changes = /* @__PURE__ */ once((): ports.Changes => dynamoChanges(workTable()));
-export const hooks = /* @__PURE__ */ once((): ports.Hooks => dynamoHooks(workTable()));
-export const callHook = (): ports.HookCaller => hookCaller;
-export const webSessions = /* @__PURE__ */ once((): ports.WebSessions =>
+export const changes = /* @__PURE__ */ provide("changes", () => dynamoChanges(workTable()));
+export const hooks = /* @__PURE__ */ provide("hooks", () => dynamoHooks(workTable()));
+export const callHook = /* @__PURE__ */ provide("callHook", () => hookCaller);
+export const webSessions = /* @__PURE__ */ provide("webSessions", () =>
   dynamoWebSessions(workTable(), systemClock, systemRandom, accessStamping),
 );

@@ -1,18 +1,5 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
-import {
-  archive,
-  ballotBoxes,
-  clock,
-  decisions,
-  digester,
-  mailRecords,
-  nominations,
-  readPaper,
-  readSignature,
-  registry,
-  sessions,
-  signingKey,
-} from "../adapters/real-world.ts";
+import * as providers from "../adapters/real-world.ts";
 import { httpHandler } from "../frame/http-handler.ts";
 import { once } from "../frame/once.ts";
 import { problemDetails } from "../frame/problem-details.ts";
@@ -89,19 +76,19 @@ const json = ({ keptFor }: Operation, answer: unknown): Reply => ({
 /** Everything that programs may ask for. Adding something means a file and a line here. */
 const operations = once(() => {
   const world = {
-    archive: archive(),
-    ballotBoxes: ballotBoxes(),
-    clock: clock(),
-    decisions: decisions(),
-    digester: digester(),
-    mailRecords: mailRecords(),
+    archive: providers.archive.get(),
+    ballotBoxes: providers.ballotBoxes.get(),
+    clock: providers.clock.get(),
+    decisions: providers.decisions.get(),
+    digester: providers.digester.get(),
+    mailRecords: providers.mailRecords.get(),
     mock: process.env["SEAL_MODE"] !== "configured",
-    nominations: nominations(),
-    readPaper: readPaper(),
-    readSignature: readSignature(),
-    registry: registry(),
-    sessions: sessions(),
-    signingKey: signingKey(),
+    nominations: providers.nominations.get(),
+    readPaper: providers.readPaper.get(),
+    readSignature: providers.readSignature.get(),
+    registry: providers.registry.get(),
+    sessions: providers.sessions.get(),
+    signingKey: providers.signingKey.get(),
   };
   const all: readonly Operation[] = [
     describeApi({ operations: () => all, cookie: `${cookiePrefix()}session` }),

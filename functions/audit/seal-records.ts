@@ -1,44 +1,38 @@
 import type { Head } from "../../schemas/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/steps.ts";
-import {
-  ballotBoxes,
-  checkpoints,
-  clock,
-  digester,
-  movedHeads,
-  sessions,
-} from "../adapters/real-world.ts";
-import { given } from "../frame/given.ts";
+import * as providers from "../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../frame/given.ts";
 import { fewAtOnce } from "../frame/pure/few-at-once.ts";
 import { sealHeads } from "../frame/seal-heads.ts";
 import { step } from "../frame/step.ts";
-import type { World } from "../world.ts";
 import { boxName } from "./check-checkpoints.rules.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.checkpoints,
+  providers.clock,
+  providers.digester,
+  providers.movedHeads,
+  providers.sessions,
+];
 
 /**
  * Seals every chain that moved, and how many ballots lie in each open box: one that is taken out together
  * with its marker is missed in the count. Whose they are is not sealed, nor when each came.
  */
-export const sealRecords =
-  (
-    world: Pick<
-      World,
-      "ballotBoxes" | "checkpoints" | "clock" | "digester" | "movedHeads" | "sessions"
-    >,
-  ) =>
-  async (): Promise<void> => {
-    const open = (await world.sessions.unfinished()).filter(({ state }) => state === "open");
-    const boxes = await fewAtOnce(open, async ({ id, round }): Promise<Head[]> => {
-      const cast = (await world.ballotBoxes.find(id, round))?.cast ?? 0;
-      const name = boxName(id, round);
-      return cast === 0 ? [] : [{ kind: "box", id: name, count: cast, head: world.digester(name) }];
-    });
-    await sealHeads(world)(boxes.flat());
-  };
+export const sealRecords = (world: DepsFrom<typeof dependencies>) => async (): Promise<void> => {
+  const open = (await world.sessions.unfinished()).filter(({ state }) => state === "open");
+  const boxes = await fewAtOnce(open, async ({ id, round }): Promise<Head[]> => {
+    const cast = (await world.ballotBoxes.find(id, round))?.cast ?? 0;
+    const name = boxName(id, round);
+    return cast === 0 ? [] : [{ kind: "box", id: name, count: cast, head: world.digester(name) }];
+  });
+  await sealHeads(world)(boxes.flat());
+};
 
 export const handler = step({
   name: "seal-records",
   input: SealRecordsInput,
   output: SealRecordsOutput,
-  run: given({ ballotBoxes, checkpoints, clock, digester, movedHeads, sessions }, sealRecords),
+  run: inject(dependencies, sealRecords),
 });

@@ -1,27 +1,7 @@
 import type { Decision, DecisionHead } from "../../schemas/decision.ts";
 import { VerifyRecordInput, VerifyRecordOutput, type Check } from "../../schemas/verification.ts";
-import {
-  archive,
-  ballotBoxes,
-  ballotKeys,
-  ballotSealer,
-  castSeals,
-  checkpoints,
-  clock,
-  decisions,
-  digester,
-  files,
-  nominations,
-  provingKeys,
-  readPaper,
-  readSignature,
-  registry,
-  sealCheck,
-  seatChanges,
-  sessions,
-  signingKey,
-} from "../adapters/real-world.ts";
-import { given } from "../frame/given.ts";
+import * as providers from "../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../frame/given.ts";
 import { step } from "../frame/step.ts";
 import { yearOf } from "../nominations/number.rules.ts";
 import type { World } from "../world.ts";
@@ -33,32 +13,31 @@ import { verifySeats } from "./verify-seats.ts";
 import { verifyLost } from "./verify-signed.ts";
 import { everyHead, verifyWholeDecision } from "./verify-whole-decision.ts";
 
+const dependencies = [
+  providers.archive,
+  providers.ballotBoxes,
+  providers.ballotKeys,
+  providers.ballotSealer,
+  providers.castSeals,
+  providers.checkpoints,
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.files,
+  providers.nominations,
+  providers.provingKeys,
+  providers.readPaper,
+  providers.readSignature,
+  providers.registry,
+  providers.sealCheck,
+  providers.seatChanges,
+  providers.sessions,
+  providers.signingKey,
+];
+
 /** Proves a decision, a nomination or a session from what is stored. Writes nothing. */
 const verifyRecord =
-  (
-    world: Pick<
-      World,
-      | "archive"
-      | "ballotBoxes"
-      | "ballotKeys"
-      | "ballotSealer"
-      | "castSeals"
-      | "checkpoints"
-      | "clock"
-      | "decisions"
-      | "digester"
-      | "files"
-      | "nominations"
-      | "provingKeys"
-      | "readPaper"
-      | "readSignature"
-      | "registry"
-      | "sealCheck"
-      | "seatChanges"
-      | "sessions"
-      | "signingKey"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ asked }: VerifyRecordInput): Promise<VerifyRecordOutput> => {
     const subject = readSubject(asked);
     if (!subject) return { outcome: "unreadable" };
@@ -145,28 +124,5 @@ export const handler = step({
   name: "verify-record",
   input: VerifyRecordInput,
   output: VerifyRecordOutput,
-  run: given(
-    {
-      archive,
-      ballotBoxes,
-      ballotKeys,
-      ballotSealer,
-      castSeals,
-      checkpoints,
-      clock,
-      decisions,
-      digester,
-      files,
-      nominations,
-      provingKeys,
-      readPaper,
-      readSignature,
-      registry,
-      sealCheck,
-      seatChanges,
-      sessions,
-      signingKey,
-    },
-    verifyRecord,
-  ),
+  run: inject(dependencies, verifyRecord),
 });

@@ -1,18 +1,43 @@
-type Makers = Readonly<Record<string, () => unknown>>;
-type Made<Parts extends Makers> = { readonly [Part in keyof Parts]: ReturnType<Parts[Part]> };
+import type { World } from "../world.ts";
+import { once } from "./once.ts";
+
+/** Creates one named dependency on first use, so that loading a module reads no environment. */
+export type Provider<Name extends keyof World = keyof World> = {
+  readonly name: Name;
+  readonly get: () => World[Name];
+};
+
+/** The part of `Deps` that a list of providers supplies. */
+export type DepsFrom<Providers extends readonly Provider[]> = Pick<
+  World,
+  Providers[number]["name"]
+>;
+
+/** Declares how a dependency is created. The instance is shared by later invocations. */
+export const provide = <Name extends keyof World>(
+  name: Name,
+  create: () => NoInfer<World[Name]>,
+): Provider<Name> => ({ name, get: once(create) });
 
 /**
- * Gives an act its parts of the world: `given({ clock, links }, reviewDossier)`. They are made when
- * somebody calls, so that loading a file reads no settings.
+ * Binds a use case to its dependencies. A handler names them once, in the list of providers.
+ *
+ * @example
+ * const dependencies = [providers.clock, providers.links];
+ * const showLink = (deps: DepsFrom<typeof dependencies>) => async (request: PageRequest) => …;
+ * export const handler = page({ name: "show-link", for: "link", run: inject(dependencies, showLink) });
  */
-export const given =
-  <Parts extends Makers, Input, Output>(
-    parts: Parts,
-    act: (world: Made<Parts>) => (input: Input) => Output,
+export const inject =
+  <Providers extends readonly Provider[], Input, Output>(
+    providers: Providers,
+    useCase: (deps: DepsFrom<Providers>) => (input: Input) => Output,
   ) =>
   (input: Input): Output =>
-    act(made(parts))(input);
+    useCase(resolve(providers))(input);
 
-const made = <Parts extends Makers>(parts: Parts): Made<Parts> =>
-  // @ts-expect-error -- `Object.fromEntries` forgets which part has which type.
-  Object.fromEntries(Object.entries(parts).map(([name, make]) => [name, make()]));
+/** Creates the dependencies in a list of providers and returns them by name. */
+export const resolve = <Providers extends readonly Provider[]>(
+  providers: Providers,
+): DepsFrom<Providers> =>
+  // @ts-expect-error -- `Object.fromEntries` loses the type of each entry.
+  Object.fromEntries(providers.map(({ name, get }) => [name, get()]));

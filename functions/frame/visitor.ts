@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from "node:crypto";
-import { clock, registry, webSessions } from "../adapters/real-world.ts";
+import * as providers from "../adapters/real-world.ts";
 import { dayOf } from "./pure/dates.ts";
 import type { Viewer } from "./pure/frame.ts";
 
@@ -9,15 +9,15 @@ import type { Viewer } from "./pure/frame.ts";
  */
 export const viewerOf = async (cookie: string | undefined): Promise<Viewer | undefined> => {
   if (cookie === undefined) return undefined;
-  const sessionLookup = webSessions().find(cookie);
+  const sessionLookup = providers.webSessions.get().find(cookie);
   // Older cookies do not contain the person id, so the session has to be read first.
   const personId =
     /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
   if (personId === undefined) return undefined;
   const [session, person, seats] = await Promise.all([
     sessionLookup,
-    registry().person(personId),
-    registry().seatsOf(personId, dayOf(clock().now())),
+    providers.registry.get().person(personId),
+    providers.registry.get().seatsOf(personId, dayOf(providers.clock.get().now())),
   ]);
   if (!session || person?.id !== session.personId || person.email !== session.email) {
     return undefined;

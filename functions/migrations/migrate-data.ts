@@ -6,16 +6,17 @@ import {
   newerFormatMessage,
   pendingMigrations,
 } from "../../schemas/data-format.ts";
-import { dataFormat } from "../adapters/real-world.ts";
+import * as providers from "../adapters/real-world.ts";
 import { deploymentStep } from "../frame/deployment-step.ts";
-import { given } from "../frame/given.ts";
+import { type DepsFrom, inject } from "../frame/given.ts";
 import { IllegalMove } from "../frame/pure/errors.ts";
 import { step } from "../frame/step.ts";
-import type { World } from "../world.ts";
+
+const dependencies = [providers.dataFormat];
 
 /** Brings the work table to the current format. After an interruption it resumes at the unfinished migration. */
 export const migrateData =
-  ({ dataFormat: store }: Pick<World, "dataFormat">) =>
+  ({ dataFormat: store }: DepsFrom<typeof dependencies>) =>
   async ({ version, firstUpgrade }: MigrateDataInput): Promise<MigrateDataOutput> => {
     const stored = await store.readMarker();
     if (stored && stored.format > currentFormat) {
@@ -54,6 +55,6 @@ export const handler = deploymentStep(
     name: "migrate-data",
     input: MigrateDataInput,
     output: MigrateDataOutput,
-    run: given({ dataFormat }, migrateData),
+    run: inject(dependencies, migrateData),
   }),
 );

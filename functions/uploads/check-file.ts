@@ -1,40 +1,30 @@
 import type { Id } from "../../schemas/primitives.ts";
 import { CheckedFile, ReceivedFile } from "../../schemas/received-file.ts";
-import {
-  clock,
-  digester,
-  files,
-  inspector,
-  nominations,
-  opinionScans,
-  peopleLists,
-  sessions,
-} from "../adapters/real-world.ts";
-import { given } from "../frame/given.ts";
+import * as providers from "../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../frame/given.ts";
 import { step } from "../frame/step.ts";
-import type { Digester, World } from "../world.ts";
+import type { Digester } from "../world.ts";
 import { judgeUpload } from "./judge-upload.ts";
 import { papersOf } from "./papers-of.ts";
 import { receiveScan } from "./receive-scan.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.files,
+  providers.inspector,
+  providers.nominations,
+  providers.opinionScans,
+  providers.peopleLists,
+  providers.sessions,
+];
 
 /**
  * Looks into an uploaded file and puts it into the dossier or list, or beside its session, or says why not.
  * The same event again finds what it did; the same form sent again with another file is another file.
  */
 export const checkFile =
-  (
-    world: Pick<
-      World,
-      | "clock"
-      | "digester"
-      | "files"
-      | "inspector"
-      | "nominations"
-      | "opinionScans"
-      | "peopleLists"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (event: ReceivedFile): Promise<CheckedFile> => {
     const { clock, files } = world;
     const id = fileIdOf(world.digester, event);
@@ -70,8 +60,5 @@ export const handler = step({
   name: "check-file",
   input: ReceivedFile,
   output: CheckedFile,
-  run: given(
-    { clock, digester, files, inspector, nominations, opinionScans, peopleLists, sessions },
-    checkFile,
-  ),
+  run: inject(dependencies, checkFile),
 });

@@ -1,13 +1,12 @@
 import type { Hook, ListedChange } from "../../../schemas/hook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/steps.ts";
-import { callHook, changes, clock, hooks, nominations } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { callOf } from "./hooks.rules.ts";
 
 /** A change is listed by when it began; the longest that writes one takes as many seconds. */
@@ -16,7 +15,15 @@ const secondsToSettle = 300;
 /** One run tells for so long; the next one goes on. */
 const secondsOfRun = 90;
 
-type Telling = Pick<World, "callHook" | "changes" | "clock" | "hooks" | "nominations">;
+const dependencies = [
+  providers.callHook,
+  providers.changes,
+  providers.clock,
+  providers.hooks,
+  providers.nominations,
+];
+
+type Telling = DepsFrom<typeof dependencies>;
 
 /**
  * Tells each system what has happened since it last took a call, in order. One that does not take a call gets the
@@ -89,5 +96,5 @@ export const handler = step({
   name: "call-hooks",
   input: CallHooksInput,
   output: CallHooksOutput,
-  run: given({ callHook, changes, clock, hooks, nominations }, callHooks),
+  run: inject(dependencies, callHooks),
 });

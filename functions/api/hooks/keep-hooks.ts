@@ -1,6 +1,6 @@
 import type { Hook } from "../../../schemas/hook.ts";
-import { callHook, changes, clock, hooks, publicUrl, random } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, StaleWrite } from "../../frame/pure/errors.ts";
 import type { Viewer } from "../../frame/pure/frame.ts";
@@ -10,7 +10,16 @@ import type { World } from "../../world.ts";
 import { HooksPage, type HookSaid } from "./hooks.page.tsx";
 import { newHookUrl } from "./hooks.rules.ts";
 
-type Keeping = Pick<World, "callHook" | "changes" | "clock" | "hooks" | "publicUrl" | "random">;
+const dependencies = [
+  providers.callHook,
+  providers.changes,
+  providers.clock,
+  providers.hooks,
+  providers.publicUrl,
+  providers.random,
+];
+
+type Keeping = DepsFrom<typeof dependencies>;
 
 /** Lets an administrator say which systems of other offices are told of changes, and try whether they listen. */
 export const keepHooks =
@@ -79,5 +88,5 @@ const saidOf = (said: string | null): HookSaid | undefined =>
 export const handler = page({
   name: "keep-hooks",
   for: "signed-in",
-  run: given({ callHook, changes, clock, hooks, publicUrl, random }, keepHooks),
+  run: inject(dependencies, keepHooks),
 });

@@ -1,8 +1,8 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { clock, mailer, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
@@ -14,7 +14,9 @@ import type { World } from "../../world.ts";
 import { admittedLate } from "../pledge.mails.ts";
 import { type LateError, LatePage } from "./late.page.tsx";
 
-type Admitting = Pick<World, "clock" | "mailer" | "publicUrl" | "registry">;
+const dependencies = [providers.clock, providers.mailer, providers.publicUrl, providers.registry];
+
+type Admitting = DepsFrom<typeof dependencies>;
 
 /** The desk lets a unit register after the last day, for a reason; the first one that was given stays. */
 export const admitLate =
@@ -103,5 +105,5 @@ const tellUnit = async (
 export const handler = page({
   name: "admit-late",
   for: "signed-in",
-  run: given({ clock, mailer, publicUrl, registry }, admitLate),
+  run: inject(dependencies, admitLate),
 });

@@ -1,15 +1,22 @@
-import { clock, digester, mailer, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, shortDate } from "../../frame/pure/dates.ts";
 import { Forbidden, IllegalMove } from "../../frame/pure/errors.ts";
 import { actorIn, deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { askAlliances } from "../ask-alliances.ts";
 import { LaunchPage } from "./launch.page.tsx";
 import { blankLaunch, formOf, type LaunchError, readLaunch, typedLaunch } from "./launch.rules.ts";
 import { launchWords } from "./launch.words.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /**
  * Lets units register for a campaign in a year and mails each alliance of its clusters a link. A later day for a
@@ -17,7 +24,7 @@ import { launchWords } from "./launch.words.ts";
  * more, and sends what has not left.
  */
 export const launchCampaign =
-  (world: Pick<World, "clock" | "digester" | "mailer" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { frame, viewer, method, query, form } = visit;
     const seat = deskSeat(viewer);
@@ -69,5 +76,5 @@ export const launchCampaign =
 export const handler = page({
   name: "launch-campaign",
   for: "signed-in",
-  run: given({ clock, digester, mailer, publicUrl, registry }, launchCampaign),
+  run: inject(dependencies, launchCampaign),
 });

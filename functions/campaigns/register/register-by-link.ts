@@ -1,16 +1,23 @@
-import { clock, links, mailer, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
-import type { World } from "../../world.ts";
 import { signPledge } from "./sign-pledge.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** An alliance registers by the link that was mailed to it: read on GET, signed on POST. */
 export const registerByLink =
-  (world: Pick<World, "clock" | "links" | "mailer" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (
     visit: Pick<Visit, "form" | "frame" | "method" | "query"> & { readonly token: string },
   ): Promise<Reply> => {
@@ -30,5 +37,5 @@ export const registerByLink =
 export const handler = page({
   name: "register-by-link",
   for: "link",
-  run: given({ clock, links, mailer, publicUrl, registry }, registerByLink),
+  run: inject(dependencies, registerByLink),
 });

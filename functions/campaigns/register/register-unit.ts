@@ -1,15 +1,16 @@
-import { clock, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { seatOf } from "../../frame/pure/permissions.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { signPledge } from "./sign-pledge.ts";
+
+const dependencies = [providers.clock, providers.registry];
 
 /** A unit registers for a campaign: by one of its officers, or by who votes for an alliance. */
 export const registerUnit =
-  (world: Pick<World, "clock" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { viewer, params } = visit;
     const { registry } = world;
@@ -24,5 +25,5 @@ export const registerUnit =
 export const handler = page({
   name: "register-unit",
   for: "signed-in",
-  run: given({ clock, registry }, registerUnit),
+  run: inject(dependencies, registerUnit),
 });

@@ -1,6 +1,6 @@
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import { makeWorkbook, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -10,9 +10,11 @@ import { findRegistered } from "./find-registered.ts";
 import { registeredWorkbook } from "./registered-workbook.rules.ts";
 import { registeredWords } from "./registered.words.ts";
 
+const dependencies = [providers.makeWorkbook, providers.registry];
+
 /** Everybody who has registered, as a spreadsheet: of one alliance, or of all that the viewer may see. */
 export const downloadRegistered =
-  (world: Pick<World, "makeWorkbook" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame: { language }, viewer, query }: SignedInVisit): Promise<Reply> => {
     const { registry, makeWorkbook } = world;
     const { year, alliance, alliances } = await findRegistered(world)(viewer, query);
@@ -43,5 +45,5 @@ const withUnits = async ({ registry }: Pick<World, "registry">, year: CampaignYe
 export const handler = page({
   name: "download-registered",
   for: "signed-in",
-  run: given({ makeWorkbook, registry }, downloadRegistered),
+  run: inject(dependencies, downloadRegistered),
 });

@@ -1,6 +1,6 @@
 import type { CampaignYear } from "../../../schemas/pledge.ts";
-import { clock, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { show, type Reply } from "../../frame/reply.ts";
@@ -8,9 +8,11 @@ import type { World } from "../../world.ts";
 import { findRegistered } from "./find-registered.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
 
+const dependencies = [providers.clock, providers.registry];
+
 /** Who has registered for a campaign: how many by alliance, and the units of one alliance with their targets. */
 export const showRegistered =
-  (world: Pick<World, "clock" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
     const { years, year, alliance, alliances } = await findRegistered(world)(viewer, query);
     const sent = query.get("asked") ?? "";
@@ -62,5 +64,5 @@ const byAlliance = async (
 export const handler = page({
   name: "show-registered",
   for: "signed-in",
-  run: given({ clock, registry }, showRegistered),
+  run: inject(dependencies, showRegistered),
 });

@@ -3,16 +3,8 @@ import type { Decision } from "../../../schemas/decision.ts";
 import { AmendingAct } from "../../../schemas/nomination.ts";
 import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
-import {
-  clock,
-  decisions,
-  executions,
-  publicUrl,
-  random,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import { InvalidInput, NotFound } from "../../frame/pure/errors.ts";
@@ -33,14 +25,19 @@ import { drawnUp, startAmendment } from "./start-amendment.ts";
 
 type Asked = Pick<SignedInVisit, "frame" | "viewer" | "params" | "method" | "form">;
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.sessions,
+];
+
 /** The form that amends an issued decision: filled in, seen as a draft, sent to the chairman. */
 export const amendDecision =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "executions" | "publicUrl" | "random" | "registry" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, params, method, form }: Asked): Promise<Reply> => {
     const { decision } = await findDecision(world)(viewer, params["id"]);
     const act = AmendingAct.safeParse(params["act"]);
@@ -124,8 +121,5 @@ const provisionFor = (act: AmendingAct, day: LocalDate): string | undefined =>
 export const handler = page({
   name: "amend-decision",
   for: "signed-in",
-  run: given(
-    { clock, decisions, executions, publicUrl, random, registry, sessions },
-    amendDecision,
-  ),
+  run: inject(dependencies, amendDecision),
 });

@@ -1,19 +1,20 @@
 import { Line } from "../../../schemas/primitives.ts";
-import { clock, decisions, executions, links } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { endDecision } from "../end-decision.ts";
 import { findDecision } from "../find-decision.ts";
 import { CancelDecisionPage } from "./cancel-decision.page.tsx";
 
 type Asked = Pick<SignedInVisit, "frame" | "viewer" | "params" | "method" | "form">;
 
+const dependencies = [providers.clock, providers.decisions, providers.executions, providers.links];
+
 /** Says what cancelling a draft means, and does it on the POST unless the chairman was faster. */
 const cancelDecision =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "links">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, params, method, form }: Asked): Promise<Reply> => {
     const { decision, seat } = await findDecision(world)(viewer, params["id"]);
     const there = `/decisions/${decision.id}`;
@@ -46,5 +47,5 @@ const cancelDecision =
 export const handler = page({
   name: "cancel-decision",
   for: "signed-in",
-  run: given({ clock, decisions, executions, links }, cancelDecision),
+  run: inject(dependencies, cancelDecision),
 });

@@ -1,12 +1,6 @@
 import { Id } from "../../../schemas/primitives.ts";
-import {
-  decisions,
-  drawCertificates,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
 import { fileSlug } from "../../frame/pure/file-name.ts";
@@ -14,16 +8,21 @@ import { pathOf } from "../../frame/pure/frame.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { pdf, type Reply } from "../../frame/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
-import type { World } from "../../world.ts";
 import { certificatesPaper } from "./certificates-paper.rules.ts";
 
 type Asked = Pick<SignedInVisit, "viewer" | "params" | "frame">;
 
+const dependencies = [
+  providers.decisions,
+  providers.nominations,
+  providers.drawCertificates,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** The certificate of one nomination for its readers, or all of a decision for the desk, to be printed. */
 export const printCertificates =
-  (
-    world: Pick<World, "decisions" | "nominations" | "drawCertificates" | "publicUrl" | "registry">,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params, frame }: Asked): Promise<Reply> => {
     const { decisions, drawCertificates, publicUrl, registry } = world;
     const nomination = pathOf(frame).startsWith("/nominations/")
@@ -53,5 +52,5 @@ export const printCertificates =
 export const handler = page({
   name: "print-certificates",
   for: "signed-in",
-  run: given({ decisions, nominations, drawCertificates, publicUrl, registry }, printCertificates),
+  run: inject(dependencies, printCertificates),
 });

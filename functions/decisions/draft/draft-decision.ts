@@ -8,8 +8,8 @@ import {
   type Nomination,
 } from "../../../schemas/nomination.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
-import { clock, decisions, executions, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, InvalidInput, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -21,9 +21,17 @@ import type { World } from "../../world.ts";
 import { startDecision } from "./start-decision.ts";
 import { undecidedFrom } from "./undecided-from.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.nominations,
+  providers.registry,
+];
+
 /** Draws up a decision for the nominations that wait for one. Sending the form twice makes one. */
 export const draftDecision =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, form }: Pick<SignedInVisit, "viewer" | "form">): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -64,7 +72,7 @@ type Gathering = {
  * that are frozen go on waiting. Safe to repeat with the same id.
  */
 export const gatherDecision =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (gathering: Gathering): Promise<"drafted" | "nothing left"> => {
     const { id, seasonId, award } = gathering;
     const existing = await world.decisions.find(id);
@@ -159,5 +167,5 @@ const awardeesOf = async (
 export const handler = page({
   name: "draft-decision",
   for: "signed-in",
-  run: given({ clock, decisions, executions, nominations, registry }, draftDecision),
+  run: inject(dependencies, draftDecision),
 });

@@ -4,16 +4,8 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  decisions,
-  digester,
-  executions,
-  nominations,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { step } from "../../frame/step.ts";
@@ -23,6 +15,16 @@ import { finalResults } from "../../votes/results.rules.ts";
 import type { World } from "../../world.ts";
 import { type NewDecision, startDecision } from "./start-decision.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.executions,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
+
 /**
  * Drafts one decision for each award of a council session and starts its way to the signature. Whoever
  * was chosen and is frozen is set aside for a later one. Safe to repeat, also while an earlier try is still at
@@ -30,12 +32,7 @@ import { type NewDecision, startDecision } from "./start-decision.ts";
  * one list before there is any.
  */
 export const draftDecisions =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "digester" | "executions" | "nominations" | "registry" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ sessionId }: DraftDecisionsInput): Promise<DraftDecisionsOutput> => {
     const session = await world.sessions.find(sessionId);
     if (!session) throw new NotFound(sessionId);
@@ -138,8 +135,5 @@ export const handler = step({
   name: "draft-decisions",
   input: DraftDecisionsInput,
   output: DraftDecisionsOutput,
-  run: given(
-    { clock, decisions, digester, executions, nominations, registry, sessions },
-    draftDecisions,
-  ),
+  run: inject(dependencies, draftDecisions),
 });

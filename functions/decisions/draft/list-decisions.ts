@@ -1,7 +1,7 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import { clock, decisions, nominations, random, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
@@ -17,9 +17,17 @@ type Listing = Pick<SignedInVisit, "frame" | "viewer" | "query">;
 const seasonsOnPage = 3;
 const decisionsOnPage = 50;
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.nominations,
+  providers.random,
+  providers.registry,
+];
+
 /** The desk's page of decisions: to draw up, on their way, issued or cancelled in a season. */
 export const listDecisions =
-  (world: Pick<World, "clock" | "decisions" | "nominations" | "random" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: Listing): Promise<Reply> => {
     if (!deskSeat(viewer)) throw new Forbidden("desk");
     const seasons = await world.registry.seasons();
@@ -102,5 +110,5 @@ const groupsOf = (
 export const handler = page({
   name: "list-decisions",
   for: "signed-in",
-  run: given({ clock, decisions, nominations, random, registry }, listDecisions),
+  run: inject(dependencies, listDecisions),
 });

@@ -1,14 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import {
-  clock,
-  decisions,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { newestMails } from "../../frame/mails/unreached.rules.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
@@ -18,17 +10,22 @@ import type { World } from "../../world.ts";
 import { askingSigner } from "../ask-signer.ts";
 import { findDecision } from "../find-decision.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /**
  * Asks the chairman again, once a day: that it was done is written first, on the condition that nothing has changed
  * since the form was shown.
  */
 export const remindSigner =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     viewer,
     params,
@@ -67,8 +64,5 @@ const cameBack = async (
 export const handler = page({
   name: "remind-signer",
   for: "signed-in",
-  run: given(
-    { clock, decisions, mailer, mailRecords, nominations, publicUrl, registry },
-    remindSigner,
-  ),
+  run: inject(dependencies, remindSigner),
 });

@@ -1,11 +1,10 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { clock, decisions, mailRecords, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { signersOf } from "../ask-signer.ts";
 import { currentLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
@@ -15,7 +14,15 @@ import { DecisionPage, type DecisionSaid } from "./decision.page.tsx";
 
 type Asked = Pick<SignedInVisit, "frame" | "viewer" | "params" | "query">;
 
-type Reading = Pick<World, "clock" | "decisions" | "mailRecords" | "nominations" | "registry">;
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+];
+
+type Reading = DepsFrom<typeof dependencies>;
 
 /** The desk's page of one decision, drafts and cancelled ones included. */
 export const showDecision =
@@ -58,6 +65,6 @@ const known: readonly DecisionSaid[] = ["before", "reminded", "drafted", "cancel
 export const handler = page({
   name: "show-decision",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => decisions().find(id),
-  run: given({ clock, decisions, mailRecords, nominations, registry }, showDecision),
+  ahead: ({ params: { id = "" } }) => providers.decisions.get().find(id),
+  run: inject(dependencies, showDecision),
 });

@@ -1,22 +1,8 @@
 import type { Approval, Decision, IssuedFile } from "../../../schemas/decision.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/steps.ts";
-import {
-  archive,
-  checkpoints,
-  clock,
-  decisions,
-  digester,
-  drawSealedDecision,
-  mode,
-  movedHeads,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-  sign,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after, dayOf } from "../../frame/pure/dates.ts";
 import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -33,30 +19,29 @@ import { signerOf } from "../signer.rules.ts";
 /** Decisions on commendation are kept for good; a store's lock needs an end. */
 const keptSeconds = 70 * 366 * 86_400;
 
+const dependencies = [
+  providers.archive,
+  providers.checkpoints,
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.mode,
+  providers.movedHeads,
+  providers.nominations,
+  providers.drawSealedDecision,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.sign,
+];
+
 /**
  * Numbers, draws, signs and keeps an approved decision. Each part is safe to repeat: the audit digest
  * is fixed before the number, number and date are given once, and the first file that is kept stays.
  * While it has no number and somebody on its list is frozen, it is cancelled instead.
  */
 export const issueDecision =
-  (
-    world: Pick<
-      World,
-      | "archive"
-      | "checkpoints"
-      | "clock"
-      | "decisions"
-      | "digester"
-      | "mode"
-      | "movedHeads"
-      | "nominations"
-      | "drawDecision"
-      | "publicUrl"
-      | "registry"
-      | "sessions"
-      | "sign"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ decisionId }: IssueDecisionInput): Promise<IssueDecisionOutput> => {
     const numbered = await numberedUnlessFrozen(world, decisionId);
     if (numbered === "held") return {};
@@ -148,22 +133,5 @@ export const handler = step({
   name: "issue-decision",
   input: IssueDecisionInput,
   output: IssueDecisionOutput,
-  run: given(
-    {
-      archive,
-      checkpoints,
-      clock,
-      decisions,
-      digester,
-      mode,
-      movedHeads,
-      nominations,
-      drawDecision: drawSealedDecision,
-      publicUrl,
-      registry,
-      sessions,
-      sign,
-    },
-    issueDecision,
-  ),
+  run: inject(dependencies, issueDecision),
 });

@@ -2,16 +2,8 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  decisions,
-  executions,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { IllegalMove, NotFound, Unavailable } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -24,6 +16,16 @@ import { signerOf } from "../signer.rules.ts";
 import { type NumberedDecision, pastAwardOf } from "../standing.rules.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /**
  * Gives every awardee's nomination the decision, remembers the awards, tells the desk and whoever signed. Safe to
  * repeat: a stage keeps its first answer. A nomination that has not reached its stage yet makes the
@@ -31,12 +33,7 @@ import { publishAmendment } from "./publish-amendment.ts";
  * another takes effect on that one instead; of one that was held before it had a number the desk is told.
  */
 export const publishDecision =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "executions" | "mailer" | "nominations" | "publicUrl" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ decisionId }: PublishDecisionInput): Promise<PublishDecisionOutput> => {
     const found = await world.decisions.find(decisionId);
     if (found?.cancelled?.why === "frozen") {
@@ -126,8 +123,5 @@ export const handler = step({
   name: "publish-decision",
   input: PublishDecisionInput,
   output: PublishDecisionOutput,
-  run: given(
-    { clock, decisions, executions, mailer, nominations, publicUrl, registry },
-    publishDecision,
-  ),
+  run: inject(dependencies, publishDecision),
 });

@@ -1,18 +1,19 @@
 import { Slug } from "../../../schemas/primitives.ts";
-import { clock, drawCode, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import { pastAwardsOf, readLines } from "../../nominations/past-awards.ts";
 import { lineOf } from "../../nominations/past-awards.rules.ts";
-import type { World } from "../../world.ts";
 import { PassportPage } from "./passport.page.tsx";
+
+const dependencies = [providers.clock, providers.drawCode, providers.publicUrl, providers.registry];
 
 /** What a unit was awarded under all its names, for anybody; awards of its people are theirs. */
 export const showAwards =
-  (world: Pick<World, "clock" | "drawCode" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, params }: Pick<Visit, "frame" | "params">): Promise<Reply> => {
     const id = Slug.safeParse(params["unit"]);
     const line = id.success ? lineOf(id.data, await readLines(world)([id.data])) : [];
@@ -36,5 +37,5 @@ export const showAwards =
 export const handler = page({
   name: "show-awards",
   for: "everyone",
-  run: given({ clock, drawCode, publicUrl, registry }, showAwards),
+  run: inject(dependencies, showAwards),
 });

@@ -1,26 +1,27 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  decisions,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { secondsBetween } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { atWork, dueAfter } from "../../frame/pure/working-days.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { askingSigner } from "../ask-signer.ts";
 import { cancelIfNobodyLeft } from "../end-decision.ts";
 import { frozenIn } from "../listed-nominations.ts";
 
 const moreWorkingDays = 5;
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /**
  * What a workflow whose clock ran out does: a signature that came at the same second wins, a wait
@@ -28,19 +29,7 @@ const moreWorkingDays = 5;
  * Never signs by itself.
  */
 export const escalateSignature =
-  (
-    world: Pick<
-      World,
-      | "clock"
-      | "decisions"
-      | "executions"
-      | "links"
-      | "mailer"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ decisionId }: EscalateSignatureInput): Promise<EscalateSignatureOutput> => {
     await cancelIfNobodyLeft(world)(decisionId);
     const decision = await world.decisions.find(decisionId);
@@ -69,8 +58,5 @@ export const handler = step({
   name: "escalate-signature",
   input: EscalateSignatureInput,
   output: EscalateSignatureOutput,
-  run: given(
-    { clock, decisions, executions, links, mailer, nominations, publicUrl, registry },
-    escalateSignature,
-  ),
+  run: inject(dependencies, escalateSignature),
 });

@@ -1,30 +1,26 @@
 import { Parked, RequestSignatureInput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  decisions,
-  executions,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { askingSigner } from "../ask-signer.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /**
  * Parks the workflow's token on the decision and asks the chairman. Safe to repeat: the newest token
  * is kept, and a decision that was signed or cancelled in the meantime resumes its workflow at once.
  */
 export const requestSignature =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "executions" | "mailer" | "nominations" | "publicUrl" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ decisionId, taskToken }: RequestSignatureInput): Promise<Parked> => {
     const decision = await world.decisions.find(decisionId);
     if (!decision) throw new NotFound(decisionId);
@@ -42,8 +38,5 @@ export const handler = step({
   name: "request-signature",
   input: RequestSignatureInput,
   output: Parked,
-  run: given(
-    { clock, decisions, executions, mailer, nominations, publicUrl, registry },
-    requestSignature,
-  ),
+  run: inject(dependencies, requestSignature),
 });

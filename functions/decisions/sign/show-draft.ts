@@ -1,40 +1,29 @@
-import {
-  clock,
-  decisions,
-  drawDecision,
-  links,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pdf, seeOther, show, type Reply } from "../../frame/reply.ts";
 import { LinkProblemPage } from "../../frame/links/link-problem.page.tsx";
-import type { World } from "../../world.ts";
 import { composeDecision } from "../compose-decision.ts";
 import { followSignLink, signerBy } from "./approve-decision.ts";
 
 type LinkVisit = Pick<Visit, "frame"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.drawDecision,
+  providers.links,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /** The decision as it will be, drawn, for whoever is asked to sign it. */
 export const showDraft =
-  (
-    world: Pick<
-      World,
-      | "clock"
-      | "decisions"
-      | "drawDecision"
-      | "links"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, token }: LinkVisit): Promise<Reply> => {
     const followed = await followSignLink(world)(token);
     if (followed.outcome === "dead") {
@@ -52,8 +41,5 @@ export const showDraft =
 export const handler = page({
   name: "show-draft",
   for: "link",
-  run: given(
-    { clock, decisions, drawDecision, links, nominations, publicUrl, registry, sessions },
-    showDraft,
-  ),
+  run: inject(dependencies, showDraft),
 });

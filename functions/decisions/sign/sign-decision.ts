@@ -1,26 +1,13 @@
 import type { Approval } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/link.ts";
-import {
-  clock,
-  decisions,
-  digester,
-  executions,
-  links,
-  mailer,
-  nominations,
-  passkeys,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { InvalidInput, StaleWrite } from "../../frame/pure/errors.ts";
 import { challengeFor } from "../../frame/pure/challenge.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { LinkProblemPage } from "../../frame/links/link-problem.page.tsx";
-import type { World } from "../../world.ts";
 import { composeDecision } from "../compose-decision.ts";
 import { resumeDecision } from "../end-decision.ts";
 import type { Signer } from "../signer.rules.ts";
@@ -36,24 +23,23 @@ import { DecisionSignedPage, SignDecisionPage } from "./sign-decision.page.tsx";
 
 type LinkVisit = Pick<Visit, "method" | "form" | "frame"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.passkeys,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /** The chairman's page: the decision as it will be on GET, the signature on POST. */
 export const signDecision =
-  (
-    world: Pick<
-      World,
-      | "clock"
-      | "decisions"
-      | "digester"
-      | "executions"
-      | "links"
-      | "mailer"
-      | "nominations"
-      | "passkeys"
-      | "publicUrl"
-      | "registry"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: LinkVisit): Promise<Reply> => {
     const { frame, method, form, token } = visit;
     const { clock, digester, registry } = world;
@@ -131,20 +117,5 @@ const approvalBy = (
 export const handler = page({
   name: "sign-decision",
   for: "link",
-  run: given(
-    {
-      clock,
-      decisions,
-      digester,
-      executions,
-      links,
-      mailer,
-      nominations,
-      passkeys,
-      publicUrl,
-      registry,
-      sessions,
-    },
-    signDecision,
-  ),
+  run: inject(dependencies, signDecision),
 });

@@ -1,28 +1,26 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import {
-  clock,
-  decisions,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { askingSigner, signingSeat } from "../ask-signer.ts";
 import { ToSignPage, toSignSaid } from "./to-sign.page.tsx";
 
-type Signing = Pick<
-  World,
-  "clock" | "decisions" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry"
->;
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type Signing = DepsFrom<typeof dependencies>;
 
 /** More are found when some of these are signed. */
 const mostShown = 20;
@@ -79,5 +77,5 @@ const mailAgain = async (
 export const handler = page({
   name: "to-sign",
   for: "signed-in",
-  run: given({ clock, decisions, mailer, mailRecords, nominations, publicUrl, registry }, toSign),
+  run: inject(dependencies, toSign),
 });

@@ -1,12 +1,5 @@
-import {
-  clock,
-  mailRecords,
-  makeWorkbook,
-  nominations,
-  registry,
-  stalls,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { csvOf } from "../../frame/pure/csv.ts";
 import { dateAndTime, dayOf } from "../../frame/pure/dates.ts";
@@ -67,7 +60,15 @@ export const downloadDesk =
 export const handler = page({
   name: "download-desk",
   for: "signed-in",
-  run: given({ clock, mailRecords, makeWorkbook, nominations, registry, stalls }, (world) =>
-    downloadDesk(world),
+  run: inject(
+    [
+      providers.clock,
+      providers.mailRecords,
+      providers.makeWorkbook,
+      providers.nominations,
+      providers.registry,
+      providers.stalls,
+    ],
+    (world) => downloadDesk(world),
   ),
 });

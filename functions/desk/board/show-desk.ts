@@ -1,15 +1,7 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import {
-  clock,
-  decisions,
-  mailRecords,
-  nominations,
-  registry,
-  sessions,
-  stalls,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { signingSeat } from "../../decisions/ask-signer.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
@@ -17,7 +9,6 @@ import { Forbidden } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import { unreachedIn } from "../../votes/unreached.rules.ts";
-import type { World } from "../../world.ts";
 import { remindedToday } from "../../nominations/reminded-today.ts";
 import { rowsOf } from "../desk-rows.ts";
 import { seatKey } from "../desk.rules.ts";
@@ -32,14 +23,19 @@ const mostUnderWay = 25;
 /** Stalled nominations that stand before the list of all. */
 const mostStalled = 20;
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+  providers.stalls,
+];
+
 /** The board of what is open: what does not move and why, who has what, until when, and whether mails arrived. */
 export const showDesk =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "mailRecords" | "nominations" | "registry" | "sessions" | "stalls"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
     if (!deskSeat(viewer)) throw new Forbidden("desk");
     const filter = readDeskFilter(query);
@@ -121,5 +117,5 @@ export const handler = page({
   name: "show-desk",
   for: "signed-in",
   // What is looked for by name takes longest.
-  run: given({ clock, decisions, mailRecords, nominations, registry, sessions, stalls }, showDesk),
+  run: inject(dependencies, showDesk),
 });

@@ -2,17 +2,8 @@ import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import {
-  clock,
-  decisions,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, InvalidInput } from "../../frame/pure/errors.ts";
@@ -21,7 +12,7 @@ import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { toDesk, toHolders, toOfficers } from "../../nominations/tell-people.ts";
-import { tellHolders, type Telling } from "../../nominations/tell-today.ts";
+import { tellHolders } from "../../nominations/tell-today.ts";
 import type { World } from "../../world.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
 import {
@@ -36,9 +27,20 @@ import { markFreeze } from "./mark-freeze.ts";
 
 type PageFacts = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /** Freezes a nomination or lets it go on: its form on GET, the act on POST, once for each showing. */
 export const freezeNomination =
-  (world: Telling & Pick<World, "decisions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const seat = freezeSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -143,8 +145,5 @@ const plannedWait = ({ route, current }: Nomination) => {
 export const handler = page({
   name: "freeze-nomination",
   for: "signed-in",
-  run: given(
-    { clock, decisions, mailer, mailRecords, nominations, publicUrl, registry, sessions },
-    freezeNomination,
-  ),
+  run: inject(dependencies, freezeNomination),
 });

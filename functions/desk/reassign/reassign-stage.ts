@@ -1,13 +1,5 @@
-import {
-  clock,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
@@ -49,9 +41,17 @@ export const reassignStage =
 export const handler = page({
   name: "reassign-stage",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given(
-    { clock, mailer, mailRecords, nominations, publicUrl, registry, sessions },
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(
+    [
+      providers.clock,
+      providers.mailer,
+      providers.mailRecords,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+      providers.sessions,
+    ],
     reassignStage,
   ),
 });

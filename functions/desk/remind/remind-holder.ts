@@ -1,14 +1,5 @@
-import {
-  clock,
-  links,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
@@ -38,8 +29,17 @@ export const remindHolder =
 export const handler = page({
   name: "remind-holder",
   for: "signed-in",
-  run: given(
-    { clock, links, mailer, mailRecords, nominations, publicUrl, registry, sessions },
+  run: inject(
+    [
+      providers.clock,
+      providers.links,
+      providers.mailer,
+      providers.mailRecords,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+      providers.sessions,
+    ],
     remindHolder,
   ),
 });

@@ -1,24 +1,12 @@
-import {
-  clock,
-  executions,
-  links,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-  stalls,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { reportFailure } from "../../frame/report-failure.ts";
-import type { World } from "../../world.ts";
 import { rowsOf } from "../desk-rows.ts";
 import { giveReview, reviewingSeats } from "../give-review.ts";
 import { healNomination } from "../heal-nomination.ts";
@@ -35,19 +23,20 @@ import {
   severalActIn,
 } from "./several.rules.ts";
 
-type Helping = Pick<
-  World,
-  | "clock"
-  | "executions"
-  | "links"
-  | "mailer"
-  | "mailRecords"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "sessions"
-  | "stalls"
->;
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.stalls,
+];
+
+type Helping = DepsFrom<typeof dependencies>;
 
 /** Several nominations that were ticked on the board: on GET what each would get, on POST one act for all, once. */
 export const helpSeveral =
@@ -153,19 +142,5 @@ const helped = async (
 export const handler = page({
   name: "help-several",
   for: "signed-in",
-  run: given(
-    {
-      clock,
-      executions,
-      links,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      sessions,
-      stalls,
-    },
-    helpSeveral,
-  ),
+  run: inject(dependencies, helpSeveral),
 });

@@ -1,13 +1,15 @@
 import { RecordBounceInput, RecordBounceOutput } from "../../../schemas/steps.ts";
-import { clock, mailRecords, nominations } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { step } from "../../frame/step.ts";
 import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
 
+const dependencies = [providers.clock, providers.mailRecords, providers.nominations];
+
 /** Notes on every nomination that a mail was about that it came back; each nomination once. */
 export const recordBounce =
-  (world: Pick<World, "clock" | "mailRecords" | "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ mailId }: RecordBounceInput): Promise<RecordBounceOutput> => {
     const record = await world.mailRecords.bounced(mailId);
     if (!record) return { noted: 0 };
@@ -45,5 +47,5 @@ export const handler = step({
   name: "record-bounce",
   input: RecordBounceInput,
   output: RecordBounceOutput,
-  run: given({ clock, mailRecords, nominations }, recordBounce),
+  run: inject(dependencies, recordBounce),
 });

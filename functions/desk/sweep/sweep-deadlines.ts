@@ -3,23 +3,8 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  decisions,
-  executions,
-  links,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  registrySheets,
-  seatChanges,
-  sessions,
-  stalls,
-  standings,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { log } from "../../frame/logger.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -46,32 +31,30 @@ const desk: Seat = { role: "desk", organisationId: nationalAllianceId };
 /** How long one run may write on what came as a spreadsheet. */
 const secondsOfLists = 60;
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.registrySheets,
+  providers.seatChanges,
+  providers.sessions,
+  providers.stalls,
+  providers.standings,
+];
+
 /**
  * Reminds of what is nearly due or overdue, and brings records and workflows together again. Never
  * answers for anybody; one that cannot be helped does not stop the others. Safe to repeat. What all
  * of them need is read together, and a run that has no time left lets the next one go on.
  */
 export const sweepDeadlines =
-  (
-    world: Pick<
-      World,
-      | "clock"
-      | "decisions"
-      | "executions"
-      | "links"
-      | "mailer"
-      | "mailRecords"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-      | "registrySheets"
-      | "seatChanges"
-      | "sessions"
-      | "stalls"
-      | "standings"
-    >,
-  ) =>
-  async (): Promise<SweepDeadlinesOutput> => {
+  (world: DepsFrom<typeof dependencies>) => async (): Promise<SweepDeadlinesOutput> => {
     const steps = sweepSteps();
     const { attempt } = steps;
     // An accepted spreadsheet whose upload request ended before all rows were written.
@@ -169,23 +152,5 @@ export const handler = step({
   name: "sweep-deadlines",
   input: SweepDeadlinesInput,
   output: SweepDeadlinesOutput,
-  run: given(
-    {
-      clock,
-      decisions,
-      executions,
-      links,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      registrySheets,
-      seatChanges,
-      sessions,
-      stalls,
-      standings,
-    },
-    sweepDeadlines,
-  ),
+  run: inject(dependencies, sweepDeadlines),
 });

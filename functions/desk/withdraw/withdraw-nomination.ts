@@ -4,10 +4,10 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { clock, decisions, executions, links, nominations } from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { cancelIfNobodyLeft } from "../../decisions/end-decision.ts";
 import { decisionOver } from "../../decisions/listed-nominations.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
@@ -18,9 +18,17 @@ import { reportFailure } from "../../frame/report-failure.ts";
 import type { World } from "../../world.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.links,
+  providers.nominations,
+];
+
 /** Says what withdrawing means, and does it on the POST. */
 export const withdrawNomination =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params, method, frame }: SignedInVisit): Promise<Reply> => {
     const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
     // Whoever wrote it for a cooperative discards a draft; what was sent in is the cooperative's.
@@ -65,7 +73,7 @@ type Withdrawn = {
  * signed before or after, never at the same time: afterwards it cannot be taken back any more.
  */
 export const withdrawDossier =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (nominationId: Id, seat: PersonRole): Promise<Withdrawn> => {
     const nomination = await world.nominations.find(nominationId);
     if (!nomination) throw new NotFound("nomination");
@@ -158,6 +166,6 @@ const closedAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
 export const handler = page({
   name: "withdraw-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, decisions, executions, links, nominations }, withdrawNomination),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, withdrawNomination),
 });

@@ -1,15 +1,16 @@
-import { random } from "../../adapters/real-world.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { toKnownBrowser } from "../browser.ts";
-import { given } from "../given.ts";
+import { type DepsFrom, inject } from "../given.ts";
 import { page, type Visit } from "../page.ts";
 import { seeOther, show, type Reply } from "../reply.ts";
 import { HomePage } from "./home.page.tsx";
 import { destinationsOf } from "./navigation.rules.ts";
 
+const dependencies = [providers.random];
+
 /** The first page; somebody who holds a seat is sent on to where their work is. */
 const showHome =
-  ({ random }: Pick<World, "random">) =>
+  ({ random }: DepsFrom<typeof dependencies>) =>
   async (visit: Visit): Promise<Reply> => {
     const { frame } = visit;
     const [first] = destinationsOf(frame.viewer);
@@ -20,5 +21,5 @@ const showHome =
 export const handler = page({
   name: "show-home",
   for: "everyone",
-  run: given({ random }, showHome),
+  run: inject(dependencies, showHome),
 });

@@ -1,24 +1,24 @@
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 import { answerAsked } from "./answer-asked.ts";
-import type { Asking } from "./ask-unit.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** An officer answers by the link that was mailed: read on GET, sent on POST. */
 export const answerByLink =
-  (world: Asking & Pick<World, "links">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (
     visit: Pick<Visit, "form" | "frame" | "method" | "query"> & { readonly token: string },
   ): Promise<Reply> => {
@@ -36,5 +36,5 @@ export const answerByLink =
 export const handler = page({
   name: "answer-by-link",
   for: "link",
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, answerByLink),
+  run: inject(dependencies, answerByLink),
 });

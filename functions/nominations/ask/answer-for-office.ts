@@ -1,29 +1,29 @@
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 import { toAsker } from "./answer-asked.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
-import type { Asking } from "./ask-unit.ts";
 import { answerErrors, consultedIn, typedAnswer } from "./offices.rules.ts";
 import { officeWords } from "./offices.words.ts";
 import { say } from "./say.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** An office outside the alliance answers by the link that was mailed: read on GET, sent on POST; the first answer stands. */
 export const answerForOffice =
-  (world: Asking & Pick<World, "links">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     frame,
     method,
@@ -64,5 +64,5 @@ export const answerForOffice =
 export const handler = page({
   name: "answer-for-office",
   for: "link",
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, answerForOffice),
+  run: inject(dependencies, answerForOffice),
 });

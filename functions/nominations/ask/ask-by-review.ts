@@ -1,28 +1,28 @@
-import {
-  clock,
-  digester,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followOne, openedBy } from "../follow-review-link.ts";
 import { recusals } from "../recusals.ts";
 import { outdated } from "../waiting/waiting.rules.ts";
 import { askSomebody } from "./ask-office.ts";
-import type { Asking } from "./ask-unit.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** A reviewer asks by the link of the review: read on GET, sent on POST. */
 export const askByReview =
-  (world: Asking & Pick<World, "digester" | "links">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (
     visit: Pick<Visit, "form" | "frame" | "method" | "params" | "query"> & {
       readonly token: string;
@@ -54,5 +54,5 @@ export const askByReview =
 export const handler = page({
   name: "ask-by-review",
   for: "link",
-  run: given({ clock, digester, links, mailer, nominations, publicUrl, registry }, askByReview),
+  run: inject(dependencies, askByReview),
 });

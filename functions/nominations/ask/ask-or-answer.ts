@@ -1,25 +1,25 @@
-import {
-  clock,
-  digester,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { keeperSeat, ownerSeat } from "../../frame/pure/permissions.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { findReadable } from "../find-nomination.ts";
 import { answerAsked } from "./answer-asked.ts";
 import { askSomebody } from "./ask-office.ts";
-import type { Asking } from "./ask-unit.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** The questions of a nomination for who is signed in: its officers answer, its province and the desk ask. */
 export const askOrAnswer =
-  (world: Asking & Pick<World, "digester">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { viewer, params } = visit;
     const nomination = await findReadable(world)(viewer, params["id"]);
@@ -34,6 +34,6 @@ export const askOrAnswer =
 export const handler = page({
   name: "ask-or-answer",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, digester, mailer, nominations, publicUrl, registry }, askOrAnswer),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, askOrAnswer),
 });

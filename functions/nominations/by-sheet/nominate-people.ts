@@ -1,16 +1,6 @@
 import type { ListedPerson } from "../../../schemas/people-list.ts";
-import {
-  clock,
-  digester,
-  executions,
-  links,
-  mailer,
-  nominations,
-  peopleLists,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -75,18 +65,18 @@ const stands = async (
 export const handler = page({
   name: "nominate-people",
   for: "signed-in",
-  run: given(
-    {
-      clock,
-      digester,
-      executions,
-      links,
-      mailer,
-      nominations,
-      peopleLists,
-      publicUrl,
-      registry,
-    },
+  run: inject(
+    [
+      providers.clock,
+      providers.digester,
+      providers.executions,
+      providers.links,
+      providers.mailer,
+      providers.nominations,
+      providers.peopleLists,
+      providers.publicUrl,
+      providers.registry,
+    ],
     nominatePeople,
   ),
 });

@@ -1,14 +1,6 @@
 import { awardOf, isAwardCode } from "../../../schemas/catalogue/awards.ts";
-import {
-  clock,
-  makeWorkbook,
-  nominations,
-  peopleLists,
-  random,
-  readTable,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
 import { seeOther, show, spreadsheet, type Reply } from "../../frame/reply.ts";
@@ -21,10 +13,17 @@ import { readPeople } from "./people-sheet.rules.ts";
 import { emptyPeopleSheet } from "./people-workbook.rules.ts";
 import { TakePeoplePage } from "./take-people.page.tsx";
 
-type Taking = Pick<
-  World,
-  "clock" | "makeWorkbook" | "nominations" | "peopleLists" | "random" | "readTable" | "registry"
->;
+const dependencies = [
+  providers.clock,
+  providers.makeWorkbook,
+  providers.nominations,
+  providers.peopleLists,
+  providers.random,
+  providers.readTable,
+  providers.registry,
+];
+
+type Taking = DepsFrom<typeof dependencies>;
 
 /** Takes people as a spreadsheet, all or none of them, and keeps the list until it is looked over. */
 export const takePeople =
@@ -88,8 +87,5 @@ export const handler = page({
   name: "take-people",
   for: "signed-in",
   files: true,
-  run: given(
-    { clock, makeWorkbook, nominations, peopleLists, random, readTable, registry },
-    takePeople,
-  ),
+  run: inject(dependencies, takePeople),
 });

@@ -1,32 +1,30 @@
 import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { ownerSeat } from "../../frame/pure/permissions.ts";
 import { maybeOnePerson } from "../../frame/pure/same-person.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { mayEdit } from "../editing.rules.ts";
 import { findEditable } from "../find-nomination.ts";
 import { toOfficers } from "../tell-people.ts";
 import { checkFacts } from "./check-facts.ts";
 import { factsAsked } from "./confirm.mails.ts";
 
-type Asking = Pick<
-  World,
-  "clock" | "digester" | "mailer" | "nominations" | "publicUrl" | "registry"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type Asking = DepsFrom<typeof dependencies>;
 
 /**
  * For whoever wrote a dossier: mails its cooperative's officers the link by which they confirm it. For one of
@@ -78,6 +76,6 @@ const asking = async (
 export const handler = page({
   name: "ask-to-confirm",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, digester, mailer, nominations, publicUrl, registry }, askToConfirm),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, askToConfirm),
 });

@@ -1,29 +1,25 @@
-import {
-  clock,
-  digester,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 import { checkFacts } from "./check-facts.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** What was written for a cooperative, by the link mailed to its officer: read on GET, answered on POST. */
 export const confirmByLink =
-  (
-    world: Pick<
-      World,
-      "clock" | "digester" | "links" | "mailer" | "nominations" | "publicUrl" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (
     visit: Pick<Visit, "frame" | "method" | "form" | "query"> & { readonly token: string },
   ): Promise<Reply> => {
@@ -43,5 +39,5 @@ export const confirmByLink =
 export const handler = page({
   name: "confirm-by-link",
   for: "link",
-  run: given({ clock, digester, links, mailer, nominations, publicUrl, registry }, confirmByLink),
+  run: inject(dependencies, confirmByLink),
 });

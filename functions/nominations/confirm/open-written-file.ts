@@ -1,15 +1,22 @@
-import { clock, files, links, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { type Reply, seeOther } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.files,
+  providers.links,
+  providers.nominations,
+  providers.registry,
+];
+
 /** One paper of a dossier that an officer is asked to confirm. */
 const openWrittenFile =
-  (world: Pick<World, "clock" | "files" | "links" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     token,
     params,
@@ -26,5 +33,5 @@ const openWrittenFile =
 export const handler = page({
   name: "open-written-file",
   for: "link",
-  run: given({ clock, files, links, nominations, registry }, openWrittenFile),
+  run: inject(dependencies, openWrittenFile),
 });

@@ -1,8 +1,8 @@
 import { type Outline, outlineOf } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { clock, digester, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -32,7 +32,14 @@ import {
 } from "./report.rules.ts";
 import { figuresAsked, unreadableFigures, withoutAmbiguous } from "./reported-figures.rules.ts";
 
-type Describing = Pick<World, "clock" | "digester" | "nominations" | "registry">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.nominations,
+  providers.registry,
+];
+
+type Describing = DepsFrom<typeof dependencies>;
 
 /** What a nomination is asked, and for which year. */
 type Asked = { readonly outline: Outline; readonly year: number };
@@ -208,6 +215,6 @@ const knownAwards = async (
 export const handler = page({
   name: "describe-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, digester, nominations, registry }, describeNomination),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, describeNomination),
 });

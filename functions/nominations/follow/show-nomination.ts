@@ -1,29 +1,25 @@
-import {
-  clock,
-  decisions,
-  digester,
-  mailRecords,
-  nominations,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { deskSeat, ownerSeat, seatOf, writerSeat } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { remindedToday } from "../reminded-today.ts";
 import { readStanding } from "./read-standing.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { Said } from "./standing.rules.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+];
+
 /** Where one nomination is, with whom, since when, and what comes next. */
 export const showNomination =
-  (
-    world: Pick<
-      World,
-      "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params, frame, query }: SignedInVisit): Promise<Reply> => {
     const standing = await readStanding(world)(viewer, params["id"], frame.language);
     const { nomination } = standing;
@@ -65,6 +61,6 @@ const saidOf = (text: string | null): Said | undefined => known.find((said) => s
 export const handler = page({
   name: "show-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, decisions, digester, mailRecords, nominations, registry }, showNomination),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, showNomination),
 });

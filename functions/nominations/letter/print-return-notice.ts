@@ -2,8 +2,8 @@ import type { DossierVersion } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { drawLetter, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { fileSlug } from "../../frame/pure/file-name.ts";
@@ -12,9 +12,11 @@ import type { Nominations, Registry, World } from "../../world.ts";
 import { findReadable } from "../find-nomination.ts";
 import { returnNotice } from "./return-notice.rules.ts";
 
+const dependencies = [providers.nominations, providers.drawLetter, providers.registry];
+
 /** The notice of one return of a dossier, drawn from its records whenever it is asked for. */
 export const printReturnNotice =
-  (world: Pick<World, "nominations" | "drawLetter" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     viewer,
     params,
@@ -87,6 +89,6 @@ const reviewerOf = async (
 export const handler = page({
   name: "print-return-notice",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ nominations, drawLetter, registry }, printReturnNotice),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, printReturnNotice),
 });

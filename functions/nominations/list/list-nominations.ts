@@ -1,18 +1,19 @@
-import { clock, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { deskSeat, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
 import { awaitedNominations, ownNominations } from "./own-nominations.ts";
 import { ownRegistrations } from "./own-registrations.ts";
 import { workOrder } from "./work-order.rules.ts";
 
+const dependencies = [providers.clock, providers.nominations, providers.registry];
+
 /** Mine, what needs me first; for a reviewer, what waits for the province. */
 export const listNominations =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, frame, query }: SignedInVisit): Promise<Reply> => {
     const officer = seatOf(viewer, ["officer"]) !== undefined;
     const reviewer = seatOf(viewer, ["reviewer"]) !== undefined;
@@ -54,5 +55,5 @@ export const listNominations =
 export const handler = page({
   name: "list-nominations",
   for: "signed-in",
-  run: given({ clock, nominations, registry }, listNominations),
+  run: inject(dependencies, listNominations),
 });

@@ -2,8 +2,8 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { clock, files, nominations, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
@@ -18,9 +18,17 @@ import { afterEdit, editFiles } from "./files.rules.ts";
 import { filesWords } from "./files.words.ts";
 import { showPapers } from "./show-papers.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.files,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** The papers of a dossier: one form for each, posting straight to the store; a POST removes or moves a file. */
 export const collectFiles =
-  (world: Pick<World, "clock" | "files" | "nominations" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { nomination, seat } = await findEditable(world)(visit.viewer, visit.params["id"]);
     if (!mayEdit(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
@@ -80,6 +88,6 @@ const showFiles = async (
 export const handler = page({
   name: "collect-files",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, files, nominations, publicUrl, registry }, collectFiles),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, collectFiles),
 });

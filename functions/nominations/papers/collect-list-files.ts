@@ -1,18 +1,19 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { files, peopleLists, publicUrl } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { findPeopleList } from "../find-people-list.ts";
 import { listPapers } from "../by-sheet/people-list.rules.ts";
 import { afterEdit, editFiles } from "./files.rules.ts";
 import { filesWords } from "./files.words.ts";
 import { showPapers } from "./show-papers.ts";
 
+const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];
+
 /** The papers that are sent once for a whole list of people, until it is submitted. */
 export const collectListFiles =
-  (world: Pick<World, "files" | "peopleLists" | "publicUrl">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { list } = await findPeopleList(world)(visit.viewer, visit.params["list"]);
     const there = `/nominations/lists/${list.id}`;
@@ -41,5 +42,5 @@ export const collectListFiles =
 export const handler = page({
   name: "collect-list-files",
   for: "signed-in",
-  run: given({ files, peopleLists, publicUrl }, collectListFiles),
+  run: inject(dependencies, collectListFiles),
 });

@@ -1,15 +1,21 @@
-import { digester, files, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { findReadable } from "../find-nomination.ts";
 import { openSealedFile } from "../open-sealed-file.ts";
 
+const dependencies = [
+  providers.digester,
+  providers.files,
+  providers.nominations,
+  providers.registry,
+];
+
 /** Leads to exactly the checked bytes of a file, for those who may read its nomination. */
 export const openFile =
-  (world: Pick<World, "digester" | "files" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params }: SignedInVisit): Promise<Reply> => {
     const nomination = await findReadable(world)(viewer, params["id"]);
     const all = await world.nominations.files(nomination.id);
@@ -27,6 +33,6 @@ export const openFile =
 export const handler = page({
   name: "open-file",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ digester, files, nominations, registry }, openFile),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, openFile),
 });

@@ -1,14 +1,15 @@
-import { files, peopleLists } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { findPeopleList } from "../find-people-list.ts";
+
+const dependencies = [providers.files, providers.peopleLists];
 
 /** Leads to exactly the checked bytes of a paper that stands for a whole list. */
 const openListFile =
-  (world: Pick<World, "files" | "peopleLists">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params }: SignedInVisit): Promise<Reply> => {
     const { list } = await findPeopleList(world)(viewer, params["list"]);
     const all = await world.peopleLists.files(list.id);
@@ -20,5 +21,5 @@ const openListFile =
 export const handler = page({
   name: "open-list-file",
   for: "signed-in",
-  run: given({ files, peopleLists }, openListFile),
+  run: inject(dependencies, openListFile),
 });

@@ -2,21 +2,8 @@ import { drawnSlots } from "../../../schemas/catalogue/slots.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  drawLetter,
-  files,
-  inspector,
-  links,
-  mailer,
-  mode,
-  nominations,
-  publicUrl,
-  random,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { actorIn, ownerSeat } from "../../frame/pure/permissions.ts";
@@ -28,7 +15,7 @@ import { findEditable } from "../find-nomination.ts";
 import { scaleFor } from "../scale-for.ts";
 import { totalOf } from "../scores/scores.rules.ts";
 import { AskHeadPage } from "./ask-head.page.tsx";
-import { keepPapers, type KeepingPapers } from "./keep-papers.ts";
+import { keepPapers } from "./keep-papers.ts";
 import { printPaper } from "./print-paper.ts";
 import { type HeadError, headErrors, type TypedHead, typedHead } from "./read-head.rules.ts";
 import { readPaperFacts } from "./read-papers.ts";
@@ -43,7 +30,22 @@ import {
 } from "./report-papers.rules.ts";
 import { reportAsked } from "./report.mails.ts";
 
-type Asking = KeepingPapers & Pick<World, "links" | "mailer" | "publicUrl">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.drawLetter,
+  providers.files,
+  providers.inspector,
+  providers.links,
+  providers.mailer,
+  providers.mode,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+];
+
+type Asking = DepsFrom<typeof dependencies>;
 
 /**
  * The report and the letter as they will be, and who answers for them: the officer, who confirms them here, or the
@@ -210,22 +212,6 @@ const showPapers = async (
 export const handler = page({
   name: "ask-head",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given(
-    {
-      clock,
-      digester,
-      drawLetter,
-      files,
-      inspector,
-      links,
-      mailer,
-      mode,
-      nominations,
-      publicUrl,
-      random,
-      registry,
-    },
-    askHead,
-  ),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, askHead),
 });

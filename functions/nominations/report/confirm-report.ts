@@ -1,36 +1,37 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import {
-  clock,
-  digester,
-  drawLetter,
-  files,
-  inspector,
-  links,
-  mailer,
-  mode,
-  nominations,
-  publicUrl,
-  random,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { readConsent } from "../../frame/pure/consent.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { mayEdit } from "../editing.rules.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 import { toOfficers } from "../tell-people.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
-import { keepPapers, type KeepingPapers } from "./keep-papers.ts";
+import { keepPapers } from "./keep-papers.ts";
 import { readPaperFacts } from "./read-papers.ts";
 import { missingInReport, openSlots, papersOf, textOf } from "./report-papers.rules.ts";
 import { reportConfirmed } from "./report.mails.ts";
 
-type Confirming = KeepingPapers & Pick<World, "links" | "mailer" | "publicUrl">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.drawLetter,
+  providers.files,
+  providers.inspector,
+  providers.links,
+  providers.mailer,
+  providers.mode,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+];
+
+type Confirming = DepsFrom<typeof dependencies>;
 
 /** The report and the letter by the link mailed to the head of the unit: read on GET, confirmed on POST. */
 export const confirmReport =
@@ -115,21 +116,5 @@ const showReport = async (
 export const handler = page({
   name: "confirm-report",
   for: "link",
-  run: given(
-    {
-      clock,
-      digester,
-      drawLetter,
-      files,
-      inspector,
-      links,
-      mailer,
-      mode,
-      nominations,
-      publicUrl,
-      random,
-      registry,
-    },
-    confirmReport,
-  ),
+  run: inject(dependencies, confirmReport),
 });

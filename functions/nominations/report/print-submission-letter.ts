@@ -1,14 +1,20 @@
-import { clock, drawLetter, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { fileSlug } from "../../frame/pure/file-name.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { pdf, seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { checklist } from "../checklist.rules.ts";
 import { findEditable } from "../find-nomination.ts";
 import { submissionLetter } from "../letter/submission-letter.rules.ts";
 import { readPaperFacts } from "./read-papers.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.drawLetter,
+  providers.nominations,
+  providers.registry,
+];
 
 /**
  * The first release's addresses of the submission letter. The page redirects to the report page,
@@ -16,7 +22,7 @@ import { readPaperFacts } from "./read-papers.ts";
  * stays available after submission.
  */
 export const printSubmissionLetter =
-  (deps: Pick<World, "clock" | "drawLetter" | "nominations" | "registry">) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params, frame }: SignedInVisit): Promise<Reply> => {
     const { nomination } = await findEditable(deps)(viewer, params["id"]);
     const { texts } = checklist({ nomination, files: [] });
@@ -32,5 +38,5 @@ export const printSubmissionLetter =
 export const handler = page({
   name: "print-submission-letter",
   for: "signed-in",
-  run: given({ clock, drawLetter, nominations, registry }, printSubmissionLetter),
+  run: inject(dependencies, printSubmissionLetter),
 });

@@ -1,13 +1,5 @@
-import {
-  clock,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -45,8 +37,16 @@ export const answerLinkedReview =
 export const handler = page({
   name: "answer-linked-review",
   for: "link",
-  run: given(
-    { clock, executions, links, mailer, nominations, publicUrl, registry },
+  run: inject(
+    [
+      providers.clock,
+      providers.executions,
+      providers.links,
+      providers.mailer,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+    ],
     answerLinkedReview,
   ),
 });

@@ -1,16 +1,7 @@
-import {
-  clock,
-  digester,
-  files,
-  links,
-  nominations,
-  peopleLists,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { openedBy } from "../follow-review-link.ts";
 import { openSealedFile } from "../open-sealed-file.ts";
@@ -20,14 +11,19 @@ import { boundDossier } from "./review-matter.ts";
 
 type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.files,
+  providers.links,
+  providers.nominations,
+  providers.peopleLists,
+  providers.registry,
+];
+
 /** One file of exactly the dossier version that a reviewer was asked about. */
 export const openReviewedFile =
-  (
-    world: Pick<
-      World,
-      "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
     if (params["seen"] === everybody) return openListedPaper(world)({ token, params, frame });
     const followed = await followReview(world)(openedBy(token, params));
@@ -39,8 +35,5 @@ export const openReviewedFile =
 export const handler = page({
   name: "open-reviewed-file",
   for: "link",
-  run: given(
-    { clock, digester, files, links, nominations, peopleLists, registry },
-    openReviewedFile,
-  ),
+  run: inject(dependencies, openReviewedFile),
 });

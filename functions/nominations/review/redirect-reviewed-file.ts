@@ -1,5 +1,5 @@
-import { clock, links, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -13,9 +13,11 @@ import { followReview } from "./follow-review.ts";
 
 type LinkRequest = Pick<Visit, "frame" | "params"> & { readonly token: string };
 
+const dependencies = [providers.clock, providers.links, providers.nominations, providers.registry];
+
 /** Redirects the first release's address of a reviewed file, which names no nomination, to today's. */
 export const redirectReviewedFile =
-  (deps: Pick<World, "clock" | "links" | "nominations" | "registry">) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ token, params, frame }: LinkRequest): Promise<Reply> => {
     const link = await deps.links.find(token);
     if (link?.purpose !== "review") throw new NotFound("link");
@@ -48,5 +50,5 @@ const findReviewWithFile = async (
 export const handler = page({
   name: "redirect-reviewed-file",
   for: "link",
-  run: given({ clock, links, nominations, registry }, redirectReviewedFile),
+  run: inject(dependencies, redirectReviewedFile),
 });

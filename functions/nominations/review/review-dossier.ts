@@ -1,14 +1,6 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import {
-  clock,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
@@ -17,7 +9,6 @@ import type { World } from "../../world.ts";
 import { resumeAnswered } from "../answer-stage.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { openedBy } from "../follow-review-link.ts";
-import type { LinkWorld } from "../../frame/links/follow-link.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import {
   isSingleDossierLink,
@@ -39,9 +30,19 @@ type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "params" | "query"> &
   readonly token: string;
 };
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** The review of one dossier by mailed link: shown on GET, recorded on POST, once. */
 export const reviewDossier =
-  (world: Required<LinkWorld> & Pick<World, "executions" | "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: LinkVisit): Promise<Reply> => {
     const { frame, method, token, params, form, query } = visit;
     const opened = openedBy(token, params);
@@ -148,5 +149,5 @@ const stands = async (
 export const handler = page({
   name: "review-dossier",
   for: "link",
-  run: given({ clock, executions, links, mailer, nominations, publicUrl, registry }, reviewDossier),
+  run: inject(dependencies, reviewDossier),
 });

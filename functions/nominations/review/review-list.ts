@@ -1,27 +1,15 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import {
-  clock,
-  digester,
-  executions,
-  links,
-  mailer,
-  nominations,
-  peopleLists,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { readConsent } from "../../frame/pure/consent.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import type { LinkWorld } from "../../frame/links/follow-link.ts";
 import { followReviews, linkToOne } from "../follow-review-link.ts";
 import { listOf, listPapers } from "../by-sheet/people-list.rules.ts";
 import { recusals } from "../recusals.ts";
@@ -32,8 +20,19 @@ import { recordReview } from "./record-review.ts";
 import { ReviewListPage } from "./review-list.page.tsx";
 import { readReview, type Review } from "./review.rules.ts";
 
-type Reviewing = Required<LinkWorld> &
-  Pick<World, "digester" | "executions" | "nominations" | "peopleLists">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.peopleLists,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type Reviewing = DepsFrom<typeof dependencies>;
 
 type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "params" | "query"> & {
   readonly token: string;
@@ -162,18 +161,5 @@ const approve = async (world: Reviewing, work: ReviewWork, review: Review): Prom
 export const handler = page({
   name: "review-list",
   for: "link",
-  run: given(
-    {
-      clock,
-      digester,
-      executions,
-      links,
-      mailer,
-      nominations,
-      peopleLists,
-      publicUrl,
-      registry,
-    },
-    reviewList,
-  ),
+  run: inject(dependencies, reviewList),
 });

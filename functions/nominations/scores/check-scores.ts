@@ -1,20 +1,12 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { followLink } from "../../frame/links/follow-link.ts";
 import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
@@ -22,9 +14,18 @@ import { readGiven, totalOf, withGiven } from "./scores.rules.ts";
 
 type LinkVisit = Pick<Visit, "form" | "frame" | "method"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** Another alliance of the cluster checks a unit's own points by mailed link: read on GET, recorded on POST, once. */
 export const checkScores =
-  (world: Required<LinkWorld> & Pick<World, "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, method, token, form }: LinkVisit): Promise<Reply> => {
     const followed = await followLink(world)(token, "scores");
     const { link } = followed;
@@ -63,5 +64,5 @@ const isOf = (
 export const handler = page({
   name: "check-scores",
   for: "link",
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, checkScores),
+  run: inject(dependencies, checkScores),
 });

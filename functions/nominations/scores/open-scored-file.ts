@@ -1,16 +1,24 @@
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import { clock, digester, files, links, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
 import { openSealedFile } from "../open-sealed-file.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.files,
+  providers.links,
+  providers.nominations,
+  providers.registry,
+];
+
 /** One paper of the dossier whose points somebody of another alliance was asked to check. */
 export const openScoredFile =
-  (world: Pick<World, "clock" | "digester" | "files" | "links" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     token,
     params,
@@ -33,5 +41,5 @@ export const openScoredFile =
 export const handler = page({
   name: "open-scored-file",
   for: "link",
-  run: given({ clock, digester, files, links, nominations, registry }, openScoredFile),
+  run: inject(dependencies, openScoredFile),
 });

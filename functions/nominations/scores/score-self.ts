@@ -1,11 +1,10 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { clock, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { changeDraft } from "../change-draft.ts";
 import { type Changed, mayEdit } from "../editing.rules.ts";
 import { findEditable } from "../find-nomination.ts";
@@ -14,9 +13,11 @@ import { confirmedPapers, withoutPapers } from "../report/report-papers.rules.ts
 import { ScoreSelfPage } from "./score-self.page.tsx";
 import { readSelf, scoredAnew, totalOf } from "./scores.rules.ts";
 
+const dependencies = [providers.clock, providers.nominations, providers.registry];
+
 /** A unit scores itself by its cluster's scale; what is unfinished is kept. */
 export const scoreSelf =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, params, method, form }: SignedInVisit): Promise<Reply> => {
     const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
     const there = `/nominations/${nomination.id}`;
@@ -61,6 +62,6 @@ export const scoreSelf =
 export const handler = page({
   name: "score-self",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given({ clock, nominations, registry }, scoreSelf),
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, scoreSelf),
 });

@@ -1,30 +1,26 @@
 import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
 import { AwaitRevisionInput, Parked } from "../../../schemas/steps.ts";
-import {
-  clock,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { dueAfter } from "../../frame/pure/working-days.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { returned } from "../nomination.mails.ts";
 import { toOfficers } from "../tell-people.ts";
 import { openWait } from "./wait.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** Gives a returned dossier back to the cooperative and tells its officers what is missing. */
 export const awaitRevision =
-  (
-    world: Pick<
-      World,
-      "clock" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (input: AwaitRevisionInput): Promise<Parked> => {
     const opened = await openWait(world)(input, ({ ownerId }) => ({
       kind: "revision",
@@ -44,5 +40,5 @@ export const handler = step({
   name: "await-revision",
   input: AwaitRevisionInput,
   output: Parked,
-  run: given({ clock, executions, links, mailer, nominations, publicUrl, registry }, awaitRevision),
+  run: inject(dependencies, awaitRevision),
 });

@@ -1,18 +1,10 @@
 import type { Ending, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/steps.ts";
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { listDecided } from "../nomination.mails.ts";
 import { listOf } from "../by-sheet/people-list.rules.ts";
 import { toOfficers } from "../tell-people.ts";
@@ -20,9 +12,18 @@ import { ended } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
 
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** Ends a nomination, voids its links and tells its officers. A repeat finds it closed. */
 export const closeNomination =
-  (world: Pick<World, "clock" | "links" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ nominationId, outcome }: Input): Promise<CloseNominationOutput> => {
     const { links, mailer, nominations } = world;
     const nomination = await nominations.find(nominationId);
@@ -83,5 +84,5 @@ export const handler = step({
   name: "close-nomination",
   input: CloseNominationInput,
   output: CloseNominationOutput,
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, closeNomination),
+  run: inject(dependencies, closeNomination),
 });

@@ -1,16 +1,17 @@
 import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/steps.ts";
-import { clock, nominations } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { escalateWait } from "./wait.ts";
 
 /** A year of reminders for a stage; after that nobody is left who might answer. */
 const patience = { workingDays: 5, times: 40 };
 
+const dependencies = [providers.clock, providers.nominations];
+
 /** Gives an overdue stage more time; `Open stage` follows. */
 export const escalateStage =
-  (world: Pick<World, "clock" | "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   (input: EscalateStageInput): Promise<EscalateStageOutput> =>
     escalateWait(world)(input, patience);
 
@@ -18,5 +19,5 @@ export const handler = step({
   name: "escalate-stage",
   input: EscalateStageInput,
   output: EscalateStageOutput,
-  run: given({ clock, nominations }, escalateStage),
+  run: inject(dependencies, escalateStage),
 });

@@ -2,17 +2,8 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { stageOf, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { OpenStageInput, Parked } from "../../../schemas/steps.ts";
-import {
-  clock,
-  executions,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { dueAfter } from "../../frame/pure/working-days.ts";
 import { step } from "../../frame/step.ts";
 import type { World } from "../../world.ts";
@@ -20,16 +11,27 @@ import { listOf } from "../by-sheet/people-list.rules.ts";
 import { nextHolder } from "../next-holder.ts";
 import { recusedAt } from "../recusals.ts";
 import { askingForReviewer, receipts } from "../tell-people.ts";
-import { tellHolders, type Telling } from "../tell-today.ts";
+import { tellHolders } from "../tell-today.ts";
 import { askingToCheck } from "./ask-to-check.ts";
 import { openWait } from "./wait.ts";
 
 /** Draws up the decisions that are signed. */
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /** Opens a stage: who has it, since when, until when; and asks them. Safe to repeat. */
 export const openStage =
-  (world: Telling & Pick<World, "executions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (input: OpenStageInput): Promise<Parked> => {
     const opened = await openWait(world)(input, async (nomination, stage) => {
       const { kind } = stageOf(stage);
@@ -72,8 +74,5 @@ export const handler = step({
   name: "open-stage",
   input: OpenStageInput,
   output: Parked,
-  run: given(
-    { clock, executions, mailer, mailRecords, nominations, publicUrl, registry, sessions },
-    openStage,
-  ),
+  run: inject(dependencies, openStage),
 });

@@ -1,8 +1,8 @@
 import { awardOf, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
-import { clock, nominations, random, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import type { FieldError } from "../../frame/parts/field.tsx";
 import { dayOf } from "../../frame/pure/dates.ts";
@@ -23,9 +23,11 @@ import { nomineeOf, readStart, type TypedStart } from "./read-start.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
 import { obstacleSentence, startWords } from "./start.words.ts";
 
+const dependencies = [providers.clock, providers.nominations, providers.random, providers.registry];
+
 /** Season and award first, then the nominee; the draft exists from there on. */
 export const startNomination =
-  (world: Pick<World, "clock" | "nominations" | "random" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const asked = visit.method === "POST" ? visit.form : visit.query;
     const unit = asked.get("unit") ?? undefined;
@@ -146,7 +148,7 @@ const hasScale = async (
 };
 
 const begin = async (
-  world: Pick<World, "clock" | "nominations" | "random" | "registry">,
+  world: DepsFrom<typeof dependencies>,
   visit: SignedInVisit,
   { season, award, seats, unit }: Chosen,
 ): Promise<Reply> => {
@@ -207,5 +209,5 @@ const seatToWrite = async (
 export const handler = page({
   name: "start-nomination",
   for: "signed-in",
-  run: given({ clock, nominations, random, registry }, startNomination),
+  run: inject(dependencies, startNomination),
 });

@@ -1,16 +1,7 @@
 import { outlineOf } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import {
-  clock,
-  digester,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -100,9 +91,18 @@ const review = async (
 export const handler = page({
   name: "submit-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => nominations().find(id),
-  run: given(
-    { clock, digester, executions, links, mailer, nominations, publicUrl, registry },
+  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(
+    [
+      providers.clock,
+      providers.digester,
+      providers.executions,
+      providers.links,
+      providers.mailer,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+    ],
     submitNomination,
   ),
 });

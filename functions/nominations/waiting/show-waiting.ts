@@ -1,14 +1,6 @@
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import type { LinkWorld } from "../../frame/links/follow-link.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -26,9 +18,18 @@ import { reviewingSeats, waitsFor } from "../waits-for.ts";
 
 type LinkVisit = Pick<Visit, "frame" | "query"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** All reviews that wait for whoever has the link, as they stand now. A single-dossier link redirects to its review. */
 export const showWaiting =
-  (world: Required<LinkWorld> & Pick<World, "nominations">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, token, query }: LinkVisit): Promise<Reply> => {
     const reviewPath = await linkedReviewPath(world, token);
     const followed = await followReviews(world)(token, reviewPath);
@@ -88,5 +89,5 @@ const linkedReviewPath = async (
 export const handler = page({
   name: "show-waiting",
   for: "link",
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, showWaiting),
+  run: inject(dependencies, showWaiting),
 });

@@ -1,5 +1,5 @@
-import { clock, mailer, nominations, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
@@ -7,15 +7,22 @@ import { freezeSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
 import { objectionsIn } from "../../nominations/objections/objections.rules.ts";
-import type { World } from "../../world.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { answerErrors, typedAnswer } from "./answer.rules.ts";
 import { answerWords } from "./answer.words.ts";
 import { writeAnswer } from "./write-answer.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** The desk answers what the public has against a nominee, one after the other or all at once. */
 export const answerObjections =
-  (world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const seat = freezeSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -48,5 +55,5 @@ export const answerObjections =
 export const handler = page({
   name: "answer-objections",
   for: "signed-in",
-  run: given({ clock, mailer, nominations, publicUrl, registry }, answerObjections),
+  run: inject(dependencies, answerObjections),
 });

@@ -1,13 +1,14 @@
-import { clock, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { NomineesPage } from "./nominees.page.tsx";
+
+const dependencies = [providers.clock, providers.nominations, providers.registry];
 
 /** Who is nominated and published now, for everybody. */
 export const showNominees =
-  ({ clock, nominations, registry }: Pick<World, "clock" | "nominations" | "registry">) =>
+  ({ clock, nominations, registry }: DepsFrom<typeof dependencies>) =>
   async ({ frame, query }: Pick<Visit, "frame" | "query">): Promise<Reply> => {
     const cursor = query.get("after") ?? undefined;
     const { items, next } = await nominations.published(clock.now(), cursor);
@@ -30,5 +31,5 @@ export const showNominees =
 export const handler = page({
   name: "show-nominees",
   for: "everyone",
-  run: given({ clock, nominations, registry }, showNominees),
+  run: inject(dependencies, showNominees),
 });

@@ -1,21 +1,11 @@
 import { Id } from "../../../schemas/primitives.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  nominations,
-  publicUrl,
-  random,
-  registry,
-  webSessions,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { toKnownBrowser } from "../../frame/browser.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
-import type { Mailing } from "../../registry/mail-code.ts";
 import { ProofPage } from "../../registry/proof.page.tsx";
 import { askForProof, proven } from "../../registry/proof.ts";
 import { codeInLink } from "../../registry/sign-in/sign-in.rules.ts";
@@ -25,7 +15,18 @@ import { ObjectedPage, ObjectPage } from "./object.page.tsx";
 import { mostObjections, objectionErrors, textOf, typedObjection } from "./object.rules.ts";
 import { raiseObjection } from "./raise-objection.ts";
 
-type Objecting = Mailing & Pick<World, "nominations" | "publicUrl" | "registry">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
+type Objecting = DepsFrom<typeof dependencies>;
 
 /** Anybody objects to a nominee who is published: fills in the form, proves the own address by a mailed code. */
 export const objectToNominee =
@@ -92,8 +93,5 @@ const mayObject = async (
 export const handler = page({
   name: "object-to-nominee",
   for: "everyone",
-  run: given(
-    { clock, digester, mailer, nominations, publicUrl, random, registry, webSessions },
-    objectToNominee,
-  ),
+  run: inject(dependencies, objectToNominee),
 });

@@ -1,16 +1,23 @@
-import { clock, mailer, nominations, publicUrl, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { deskSeat, seatOf } from "../../frame/pure/permissions.ts";
 import type { Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { keptProvinces } from "../kept-provinces.ts";
 import { answerRequest } from "./answer-request.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
 /** A cooperative's request, for whoever is signed in and keeps its province. */
 export const answerAsKeeper =
-  (world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { viewer, params } = visit;
     const [provinces, unit] = await Promise.all([
@@ -25,6 +32,6 @@ export const answerAsKeeper =
 export const handler = page({
   name: "answer-as-keeper",
   for: "signed-in",
-  ahead: ({ params: { organisation = "" } }) => registry().organisation(organisation),
-  run: given({ clock, mailer, nominations, publicUrl, registry }, answerAsKeeper),
+  ahead: ({ params: { organisation = "" } }) => providers.registry.get().organisation(organisation),
+  run: inject(dependencies, answerAsKeeper),
 });

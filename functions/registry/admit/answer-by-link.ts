@@ -1,23 +1,24 @@
-import {
-  clock,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import type { Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
 import { followLink } from "../../frame/links/follow-link.ts";
-import type { World } from "../../world.ts";
 import { answerRequest } from "./answer-request.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** A cooperative's request by mailed link: shown on GET, answered on POST, once. */
 export const answerByLink =
-  (world: Pick<World, "clock" | "links" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (
     visit: Pick<Visit, "frame" | "method" | "form"> & { readonly token: string },
   ): Promise<Reply> => {
@@ -46,5 +47,5 @@ export const answerByLink =
 export const handler = page({
   name: "answer-by-link",
   for: "link",
-  run: given({ clock, links, mailer, nominations, publicUrl, registry }, answerByLink),
+  run: inject(dependencies, answerByLink),
 });

@@ -1,22 +1,7 @@
 import type { Person } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import {
-  ballotBoxes,
-  clock,
-  decisions,
-  digester,
-  links,
-  mailer,
-  mailRecords,
-  nominations,
-  passkeys,
-  publicUrl,
-  registry,
-  seatChanges,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { challengeFor } from "../../frame/pure/challenge.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
@@ -130,23 +115,23 @@ const nameOf = ({ id, name }: Person) => ({ personId: id, name });
 export const handler = page({
   name: "answer-proposal",
   for: "link",
-  run: given(
-    {
-      ballotBoxes,
-      clock,
-      decisions,
-      digester,
-      links,
-      mailer,
-      mailRecords,
-      nominations,
-      passkeys,
-      publicUrl,
-      registry,
-      seatChanges,
-      seating,
-      sessions,
-    },
+  run: inject(
+    [
+      providers.ballotBoxes,
+      providers.clock,
+      providers.decisions,
+      providers.digester,
+      providers.links,
+      providers.mailer,
+      providers.mailRecords,
+      providers.nominations,
+      providers.passkeys,
+      providers.publicUrl,
+      providers.registry,
+      providers.seatChanges,
+      providers.seating,
+      providers.sessions,
+    ],
     answerProposal,
   ),
 });

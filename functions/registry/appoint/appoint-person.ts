@@ -1,18 +1,7 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
-import {
-  clock,
-  decisions,
-  digester,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  seatChanges,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
@@ -21,7 +10,7 @@ import { actorIn, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
 import { keptOrganisation } from "../kept-provinces.ts";
-import { askNewcomer, type AskingNewcomer } from "../ask-newcomer.ts";
+import { askNewcomer } from "../ask-newcomer.ts";
 import { giveRoles } from "../give-roles.ts";
 import { knownPerson } from "../known-person.ts";
 import { proposeChange } from "../propose-change.ts";
@@ -31,7 +20,20 @@ import { type Unfit, unfitFor } from "../unfit.rules.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import { type AppointError, readAppoint, rolesAt, typedAppoint } from "./appoint.rules.ts";
 
-type Appointing = AskingNewcomer & Pick<World, "digester" | "seatChanges">;
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+];
+
+type Appointing = DepsFrom<typeof dependencies>;
 
 /**
  * Gives somebody roles that nobody has to leave. One that decides or votes takes the word of a second person;
@@ -120,19 +122,5 @@ const rolesLeft = async (
 export const handler = page({
   name: "appoint-person",
   for: "signed-in",
-  run: given(
-    {
-      clock,
-      decisions,
-      digester,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      seatChanges,
-      sessions,
-    },
-    appointPerson,
-  ),
+  run: inject(dependencies, appointPerson),
 });

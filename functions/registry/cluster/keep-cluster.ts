@@ -1,6 +1,6 @@
 import type { Cluster } from "../../../schemas/registry.ts";
-import { clock, registry, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
@@ -11,12 +11,14 @@ import type { World } from "../../world.ts";
 import { ClusterPage } from "./cluster.page.tsx";
 import { clusterFormOf, readCluster, typedCluster } from "./cluster.rules.ts";
 
+const dependencies = [providers.clock, providers.registry, providers.sessions];
+
 /**
  * Sets up a cluster for a year, filled in as it was the year before, or corrects it. Once it has begun to vote
  * its members stay for the year: whoever changed them could choose who votes on a nominee.
  */
 export const keepCluster =
-  (world: Pick<World, "clock" | "registry" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -89,5 +91,5 @@ const latest = async (
 export const handler = page({
   name: "keep-cluster",
   for: "signed-in",
-  run: given({ clock, registry, sessions }, keepCluster),
+  run: inject(dependencies, keepCluster),
 });

@@ -1,17 +1,6 @@
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import {
-  clock,
-  decisions,
-  digester,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  seatChanges,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
@@ -28,19 +17,20 @@ import { CorrectPage } from "./correct.page.tsx";
 import { type CorrectError, readCorrection, typedCorrection } from "./correct.rules.ts";
 import { correctWords } from "./correct.words.ts";
 
-type Correcting = Pick<
-  World,
-  | "clock"
-  | "decisions"
-  | "digester"
-  | "mailer"
-  | "mailRecords"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "seatChanges"
-  | "sessions"
->;
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+];
+
+type Correcting = DepsFrom<typeof dependencies>;
 
 /**
  * Corrects somebody's name or mail address. Whoever reads the mailbox of a person who decides or votes can do
@@ -171,19 +161,5 @@ const nameOf = ({ person }: SeatHolder): string => person.name;
 export const handler = page({
   name: "correct-person",
   for: "signed-in",
-  run: given(
-    {
-      clock,
-      decisions,
-      digester,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      seatChanges,
-      sessions,
-    },
-    correctPerson,
-  ),
+  run: inject(dependencies, correctPerson),
 });

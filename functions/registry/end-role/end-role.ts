@@ -1,19 +1,11 @@
 import { Seat } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  registry,
-  seatChanges,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { endSeat } from "../end-seat.ts";
 import { keptOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
@@ -23,14 +15,21 @@ import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { lackingAfter, readEnd, typedEnd } from "./end-role.rules.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+];
+
 /**
  * Ends the role of somebody whom nobody follows: an administrator anybody's, whoever keeps a cooperative its
  * officers'. Where the role decides or votes, a second person has to agree.
  */
 export const endRole =
-  (
-    world: Pick<World, "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const { registry, clock } = world;
     const asked = { role: params["role"], organisationId: params["organisation"] };
@@ -114,5 +113,5 @@ export const endRole =
 export const handler = page({
   name: "end-role",
   for: "signed-in",
-  run: given({ clock, digester, mailer, publicUrl, registry, seatChanges }, endRole),
+  run: inject(dependencies, endRole),
 });

@@ -1,19 +1,6 @@
 import { Seat, type Person } from "../../../schemas/registry.ts";
-import {
-  ballotBoxes,
-  clock,
-  decisions,
-  digester,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  seatChanges,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
@@ -29,21 +16,22 @@ import { HandOverPage } from "./hand-over.page.tsx";
 import { handOverFields, readHandOver } from "./hand-over.rules.ts";
 import { proposeChange } from "../propose-change.ts";
 
-type HandingOver = Pick<
-  World,
-  | "ballotBoxes"
-  | "clock"
-  | "decisions"
-  | "digester"
-  | "mailer"
-  | "mailRecords"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "seatChanges"
-  | "seating"
-  | "sessions"
->;
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.decisions,
+  providers.digester,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.seating,
+  providers.sessions,
+];
+
+type HandingOver = DepsFrom<typeof dependencies>;
 
 /**
  * Passes a role to the next person from today on, with all the work that waits for it. One that decides
@@ -153,21 +141,5 @@ const handedOverBefore = (form: URLSearchParams, people: readonly Person[]): Per
 export const handler = page({
   name: "hand-over-role",
   for: "signed-in",
-  run: given(
-    {
-      ballotBoxes,
-      clock,
-      decisions,
-      digester,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      seatChanges,
-      seating,
-      sessions,
-    },
-    handOverRole,
-  ),
+  run: inject(dependencies, handOverRole),
 });

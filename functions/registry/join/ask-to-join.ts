@@ -1,34 +1,35 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  random,
-  registry,
-  webSessions,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { toKnownBrowser } from "../../frame/browser.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import type { Viewer } from "../../frame/pure/frame.ts";
 import { isListed } from "../../frame/pure/listed.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
-import type { Mailing } from "../mail-code.ts";
 import { ProofPage } from "../proof.page.tsx";
 import { askForProof } from "../proof.ts";
 import { joinCode } from "./join.mails.ts";
 import { JoinPage } from "./join.page.tsx";
 import { type JoinForm, joinPlaces, readJoin, typedJoin } from "./join.rules.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
 /**
  * Takes what somebody says of a cooperative that is not on record, and mails a code to the address: whoever
  * enters it has sent the request. The answer is the same whether address or cooperative are known.
  */
 export const askToJoin =
-  (world: Mailing & Pick<World, "publicUrl" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: Visit): Promise<Reply> => {
     const { frame, method, form } = visit;
     const provinces = await joinedProvinces(world);
@@ -96,5 +97,5 @@ const formOf = ({ name, registrationNumber, province, place, joining }: Organisa
 export const handler = page({
   name: "ask-to-join",
   for: "everyone",
-  run: given({ clock, digester, mailer, publicUrl, random, registry, webSessions }, askToJoin),
+  run: inject(dependencies, askToJoin),
 });

@@ -1,23 +1,15 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  registry,
-  webSessions,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { askKeepers } from "../../desk/ask-keepers.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { isListed } from "../../frame/pure/listed.ts";
 import { dueAfter } from "../../frame/pure/working-days.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { comeIn } from "../come-in.ts";
 import { knownPerson } from "../known-person.ts";
 import { ProofPage } from "../proof.page.tsx";
@@ -27,10 +19,16 @@ import { joinedProvinces } from "./ask-to-join.ts";
 import { JoinPage } from "./join.page.tsx";
 import { joinPlaces, kindOf, mostRequests, typedJoin } from "./join.rules.ts";
 
-type Joining = Pick<
-  World,
-  "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "webSessions"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.webSessions,
+];
+
+type Joining = DepsFrom<typeof dependencies>;
 
 /** Takes the mailed code; with it the request goes to whoever keeps the province, and its sender comes in. */
 export const proveAddress =
@@ -123,5 +121,5 @@ const says = ({ name, province, place, registrationNumber, joining }: Organisati
 export const handler = page({
   name: "prove-address",
   for: "everyone",
-  run: given({ clock, digester, mailer, publicUrl, registry, webSessions }, proveAddress),
+  run: inject(dependencies, proveAddress),
 });

@@ -3,20 +3,11 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import { RegistryLoaded } from "../../../schemas/steps.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  random,
-  registry,
-  webSessions,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { deploymentStep } from "../../frame/deployment-step.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after, dayOf, inForce } from "../../frame/pure/dates.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { hasComeIn } from "../come-in.ts";
 import { knownPerson } from "../known-person.ts";
 import { firstAdministrator } from "./first-administrator.mails.ts";
@@ -24,10 +15,17 @@ import { firstAdministrator } from "./first-administrator.mails.ts";
 /** A data file, and who shall be administrator where there has never been one. */
 const Loading = RegistryFile.extend({ firstAdministrator: z.email().toLowerCase().optional() });
 
-type Needed = Pick<
-  World,
-  "clock" | "digester" | "mailer" | "publicUrl" | "random" | "registry" | "webSessions"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
+type Needed = DepsFrom<typeof dependencies>;
 
 /** Loads a data file into the registry. Loading the same file again changes nothing. */
 export const loadRegistry =
@@ -87,6 +85,6 @@ export const handler = deploymentStep(
     name: "load-registry",
     input: Loading,
     output: RegistryLoaded,
-    run: given({ clock, digester, mailer, publicUrl, random, registry, webSessions }, loadRegistry),
+    run: inject(dependencies, loadRegistry),
   }),
 );

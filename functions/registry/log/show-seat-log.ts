@@ -1,6 +1,6 @@
 import type { SeatEvent } from "../../../schemas/seat-change.ts";
-import { registry, seatChanges } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { reportSeat } from "../../frame/pure/permissions.ts";
@@ -12,9 +12,11 @@ import { SeatLogPage } from "./seat-log.page.tsx";
 /** So many are shown; the chain keeps them all. */
 const most = 200;
 
+const dependencies = [providers.registry, providers.seatChanges];
+
 /** The log of roles, for everybody who holds one that decides. */
 export const showSeatLog =
-  (world: Pick<World, "registry" | "seatChanges">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer }: SignedInVisit): Promise<Reply> => {
     if (!reportSeat(viewer)) throw new Forbidden("seat log");
     const [all, end] = await Promise.all([world.seatChanges.log(most), world.seatChanges.end()]);
@@ -38,5 +40,5 @@ const namesIn = async (
 export const handler = page({
   name: "show-seat-log",
   for: "signed-in",
-  run: given({ registry, seatChanges }, showSeatLog),
+  run: inject(dependencies, showSeatLog),
 });

@@ -1,15 +1,6 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  registry,
-  reportSums,
-  seatChanges,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, IllegalMove } from "../../frame/pure/errors.ts";
@@ -23,17 +14,18 @@ import { MergePage } from "./merge.page.tsx";
 import { PreviewMergePage } from "./preview-merge.page.tsx";
 import { type MergeError, type MergeForm, mayMerge, readMerge, typedMerge } from "./merge.rules.ts";
 
-type Merging = Pick<
-  World,
-  | "clock"
-  | "digester"
-  | "mailer"
-  | "publicUrl"
-  | "registry"
-  | "reportSums"
-  | "seatChanges"
-  | "sessions"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.reportSums,
+  providers.seatChanges,
+  providers.sessions,
+];
+
+type Merging = DepsFrom<typeof dependencies>;
 
 /**
  * Makes one alliance of several from a day on: the form, a last look at what follows, then the act. Where one
@@ -123,8 +115,5 @@ const merged = async (
 export const handler = page({
   name: "merge-alliances",
   for: "signed-in",
-  run: given(
-    { clock, digester, mailer, publicUrl, registry, reportSums, seatChanges, sessions },
-    mergeAlliances,
-  ),
+  run: inject(dependencies, mergeAlliances),
 });

@@ -1,32 +1,31 @@
 import { Line } from "../../../schemas/primitives.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  registry,
-  seatChanges,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, inForce } from "../../frame/pure/dates.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { actorIn, seatOf } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { isToCome, mergerFacts } from "../merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+];
 
 /**
  * Takes a merger back whose day has not come. Where one of the alliances votes in a cluster, a second person has
  * to agree, as to the merger itself.
  */
 export const undoMerger =
-  (
-    world: Pick<World, "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const administrator = seatOf(viewer, ["administrator"]);
     if (!administrator) throw new Forbidden("administrator");
@@ -79,5 +78,5 @@ export const undoMerger =
 export const handler = page({
   name: "undo-merger",
   for: "signed-in",
-  run: given({ clock, digester, mailer, publicUrl, registry, seatChanges }, undoMerger),
+  run: inject(dependencies, undoMerger),
 });

@@ -1,7 +1,7 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { clock, digester, nominations, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
@@ -20,7 +20,14 @@ import {
   typedOrganisation,
 } from "./organisation.rules.ts";
 
-type Keeping = Pick<World, "clock" | "digester" | "nominations" | "registry">;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.nominations,
+  providers.registry,
+];
+
+type Keeping = DepsFrom<typeof dependencies>;
 
 /** Adds a unit, or corrects or ends one that is known; the same form twice changes nothing more. */
 export const keepOrganisation =
@@ -135,5 +142,5 @@ const newOrganisation = (
 export const handler = page({
   name: "keep-organisation",
   for: "signed-in",
-  run: given({ clock, digester, nominations, registry }, keepOrganisation),
+  run: inject(dependencies, keepOrganisation),
 });

@@ -1,5 +1,5 @@
-import { clock, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
@@ -8,12 +8,14 @@ import type { World } from "../../world.ts";
 import { keptProvinces } from "../kept-provinces.ts";
 import { type Asking, mostShown, OrganisationsPage } from "./organisations.page.tsx";
 
+const dependencies = [providers.clock, providers.registry];
+
 /**
  * The units of one province that somebody keeps: page by page, or those of a name with or without marks. Before
  * them stand those that ask to be on record, in all the provinces that are kept.
  */
 export const listOrganisations =
-  (world: Pick<World, "clock" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
     const search = (query.get("q") ?? "").trim().slice(0, 80);
     const asked = query.get("province") ?? "";
@@ -29,7 +31,7 @@ export const listOrganisations =
   };
 
 const listed = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+  { registry, clock }: DepsFrom<typeof dependencies>,
   province: string,
   after: string | undefined,
 ) => {
@@ -38,7 +40,7 @@ const listed = async (
 };
 
 const named = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+  { registry, clock }: DepsFrom<typeof dependencies>,
   province: string,
   search: string,
 ) => {
@@ -68,5 +70,5 @@ const askingIn = async (
 export const handler = page({
   name: "list-organisations",
   for: "signed-in",
-  run: given({ clock, registry }, listOrganisations),
+  run: inject(dependencies, listOrganisations),
 });

@@ -1,32 +1,30 @@
 import type { Passkey } from "../../../schemas/passkey.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../../schemas/registry.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  passkeys,
-  publicUrl,
-  registry,
-  seatChanges,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { challengeFor } from "../../frame/pure/challenge.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { InvalidInput } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { proposeChange } from "../propose-change.ts";
 import { firstPasskeyOf, passkeyAdded, passkeysRemoved } from "../seat-changes.mails.ts";
 import { decides } from "../seat-log.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
 
-type Keeping = Pick<
-  World,
-  "clock" | "digester" | "mailer" | "passkeys" | "publicUrl" | "registry" | "seatChanges"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.passkeys,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+];
+
+type Keeping = DepsFrom<typeof dependencies>;
 
 /** Why nothing was done. */
 type Refused = NonNullable<Parameters<typeof PasskeysPage>[0]["refused"]>;
@@ -146,5 +144,5 @@ const askForRemoval = async (
 export const handler = page({
   name: "keep-passkeys",
   for: "signed-in",
-  run: given({ clock, digester, mailer, passkeys, publicUrl, registry, seatChanges }, keepPasskeys),
+  run: inject(dependencies, keepPasskeys),
 });

@@ -1,37 +1,33 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import {
-  clock,
-  digester,
-  mailer,
-  publicUrl,
-  registry,
-  seatChanges,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { proposeChange } from "../propose-change.ts";
 import { rehearse } from "../rehearse.ts";
 import { readRegulation, type RegulationError, typedRegulation } from "./regulation-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
 import { RehearseRegulationPage } from "./rehearse-regulation.page.tsx";
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+];
+
 /**
  * Takes a new rule of votes: the form, then what it would have changed in past sessions, and from there the
  * proposal. It counts when a second person agrees.
  */
 export const enterRegulation =
-  (
-    world: Pick<
-      World,
-      "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "seatChanges" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, form }: SignedInVisit): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -77,8 +73,5 @@ export const enterRegulation =
 export const handler = page({
   name: "enter-regulation",
   for: "signed-in",
-  run: given(
-    { clock, digester, mailer, publicUrl, registry, seatChanges, sessions },
-    enterRegulation,
-  ),
+  run: inject(dependencies, enterRegulation),
 });

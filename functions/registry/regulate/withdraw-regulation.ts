@@ -1,8 +1,8 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { clock, mailer, registry, seatChanges, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
@@ -14,12 +14,20 @@ import { regulationWithdrawn } from "../regulation.mails.ts";
 import { mayWithdraw, regulationFacts } from "./regulation.rules.ts";
 import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 
+const dependencies = [
+  providers.clock,
+  providers.mailer,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+];
+
 /**
  * Shows a regulation that was entered by hand, and takes it back before it is in force, whether or not a second
  * person has agreed: then all stays as it is, so one person may, and whoever had a part in it is told.
  */
 export const withdrawRegulation =
-  (world: Pick<World, "clock" | "mailer" | "registry" | "seatChanges" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -95,5 +103,5 @@ const calledBy = async (
 export const handler = page({
   name: "withdraw-regulation",
   for: "signed-in",
-  run: given({ clock, mailer, registry, seatChanges, sessions }, withdrawRegulation),
+  run: inject(dependencies, withdrawRegulation),
 });

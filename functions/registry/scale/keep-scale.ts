@@ -1,6 +1,6 @@
 import type { Criterion, Scale } from "../../../schemas/scale.ts";
-import { makeWorkbook, readTable, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { actorIn, deskSeat, seatOf } from "../../frame/pure/permissions.ts";
@@ -11,9 +11,11 @@ import { readScale, scaleWorkbook } from "./scale-sheet.rules.ts";
 import { ScalePage } from "./scale.page.tsx";
 import { scaleSheet } from "./scale.words.ts";
 
+const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
+
 /** By what a cluster scores in a year: said by its leader or the desk, until the first points are given. */
 export const keepScale =
-  (world: Pick<World, "makeWorkbook" | "readTable" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: SignedInVisit): Promise<Reply> => {
     const { frame, viewer, method, params, path, query, form, uploaded } = visit;
     const { registry } = world;
@@ -66,5 +68,5 @@ export const handler = page({
   name: "keep-scale",
   for: "signed-in",
   files: true,
-  run: given({ makeWorkbook, readTable, registry }, keepScale),
+  run: inject(dependencies, keepScale),
 });

@@ -1,12 +1,11 @@
-import { clock, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { actorIn, deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { SeasonPage } from "./season.page.tsx";
 import {
   firstSeason,
@@ -17,9 +16,11 @@ import {
 } from "./season.rules.ts";
 import { seasonWords } from "./season.words.ts";
 
+const dependencies = [providers.clock, providers.registry];
+
 /** Opens a season, filled in like the last one or the one that the address names. */
 export const openSeason =
-  (world: Pick<World, "clock" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, query, form }: SignedInVisit): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -65,5 +66,5 @@ export const openSeason =
 export const handler = page({
   name: "open-season",
   for: "signed-in",
-  run: given({ clock, registry }, openSeason),
+  run: inject(dependencies, openSeason),
 });

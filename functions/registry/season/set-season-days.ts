@@ -1,18 +1,19 @@
-import { clock, registry } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { canonical } from "../../frame/pure/audit-chain.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
 import { actorIn, deskSeat } from "../../frame/pure/permissions.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { asLongAs, hasBegun, readDays } from "./season-days.rules.ts";
 import { SeasonDaysPage } from "./season-days.page.tsx";
 
+const dependencies = [providers.clock, providers.registry];
+
 /** Gives a season more time, or other days before it begins, with a reason; its campaign goes on as long. */
 export const setSeasonDays =
-  (world: Pick<World, "clock" | "registry">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
     const seat = deskSeat(viewer);
     if (!seat) throw new Forbidden("desk");
@@ -56,5 +57,5 @@ export const setSeasonDays =
 export const handler = page({
   name: "set-season-days",
   for: "signed-in",
-  run: given({ clock, registry }, setSeasonDays),
+  run: inject(dependencies, setSeasonDays),
 });

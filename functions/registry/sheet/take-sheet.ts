@@ -1,24 +1,12 @@
 import type { SheetChange } from "../../../schemas/registry-sheet.ts";
-import {
-  clock,
-  digester,
-  makeWorkbook,
-  nominations,
-  publicUrl,
-  random,
-  readTable,
-  registry,
-  registrySheets,
-  seatChanges,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf, shortDate } from "../../frame/pure/dates.ts";
 import type { Viewer } from "../../frame/pure/frame.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
 import { seeOther, show, spreadsheet, type Reply } from "../../frame/reply.ts";
 import { sentTable } from "../../frame/sent-table.ts";
-import type { World } from "../../world.ts";
 import { isBusy, keptProvinces } from "../kept-provinces.ts";
 import { rolesGiven } from "../people.mails.ts";
 import { registryWords } from "../show/registry.words.ts";
@@ -28,19 +16,20 @@ import { partsOf, readSheetRows, type SheetRow, type WrongCell } from "./read-sh
 import { TakeSheetPage } from "./take-sheet.page.tsx";
 import { mostTold, sheetTexts } from "./sheet.words.ts";
 
-type Taking = Pick<
-  World,
-  | "clock"
-  | "digester"
-  | "makeWorkbook"
-  | "nominations"
-  | "publicUrl"
-  | "random"
-  | "readTable"
-  | "registry"
-  | "registrySheets"
-  | "seatChanges"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.makeWorkbook,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.readTable,
+  providers.registry,
+  providers.registrySheets,
+  providers.seatChanges,
+];
+
+type Taking = DepsFrom<typeof dependencies>;
 
 /** The list of cooperatives as a spreadsheet: sent out as it stands, and checked when it comes back. */
 export const takeSheet =
@@ -165,19 +154,5 @@ export const handler = page({
   name: "take-sheet",
   for: "signed-in",
   files: true,
-  run: given(
-    {
-      clock,
-      digester,
-      makeWorkbook,
-      nominations,
-      publicUrl,
-      random,
-      readTable,
-      registry,
-      registrySheets,
-      seatChanges,
-    },
-    takeSheet,
-  ),
+  run: inject(dependencies, takeSheet),
 });

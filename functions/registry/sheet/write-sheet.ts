@@ -1,23 +1,24 @@
 import { Id, Line } from "../../../schemas/primitives.ts";
 import type { RegistrySheet } from "../../../schemas/registry-sheet.ts";
-import { clock, registry, registrySheets } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { keeperOf, keptProvinces } from "../kept-provinces.ts";
 import { WriteSheetPage, WritingSheetPage } from "./write-sheet.page.tsx";
 
 /** A page answers within that long; whoever waits then sees how far it is, and the next visit goes on. */
 const secondsOfWriting = 15;
 
+const dependencies = [providers.clock, providers.registry, providers.registrySheets];
+
 /**
  * Shows what a checked list changes, and makes all of it count at once. From then on it is written by this page, by
  * the next change of the registry or by the sweep, whichever comes first: nobody sees only a half of it for long.
  */
 export const writeSheet =
-  (world: Pick<World, "clock" | "registry" | "registrySheets">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, method, params, form, path }: SignedInVisit): Promise<Reply> => {
     const { registrySheets } = world;
     const provinces = await keptProvinces(world)(viewer);
@@ -60,5 +61,5 @@ const factsOf = ({ id, provinces, counts }: RegistrySheet) => ({
 export const handler = page({
   name: "write-sheet",
   for: "signed-in",
-  run: given({ clock, registry, registrySheets }, writeSheet),
+  run: inject(dependencies, writeSheet),
 });

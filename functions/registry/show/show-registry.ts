@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { type Organisation, RoleName } from "../../../schemas/registry.ts";
-import { clock, registry, seatChanges } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
@@ -23,9 +23,11 @@ import {
 } from "./registry-view.rules.ts";
 import { FoundRolesPage, RegistryPage } from "./registry.page.tsx";
 
+const dependencies = [providers.clock, providers.registry, providers.seatChanges];
+
 /** The registry as the desk reads it; an administrator also finds the way to hand roles over. */
 export const showRegistry =
-  (world: Pick<World, "clock" | "registry" | "seatChanges">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
     if (!deskSeat(viewer)) throw new Forbidden("desk");
     const { registry, clock } = world;
@@ -114,7 +116,7 @@ const seasonsOf = async (registry: World["registry"]) => {
 };
 
 const waitingProposals = async (
-  world: Pick<World, "clock" | "registry" | "seatChanges">,
+  world: DepsFrom<typeof dependencies>,
 ): Promise<RegistryView["proposals"]> => {
   const { registry, seatChanges } = world;
   const open = await filterOpenProposals(world, await seatChanges.waiting());
@@ -192,5 +194,5 @@ const listedRoles = (
 export const handler = page({
   name: "show-registry",
   for: "signed-in",
-  run: given({ clock, registry, seatChanges }, showRegistry),
+  run: inject(dependencies, showRegistry),
 });

@@ -1,29 +1,27 @@
 import * as z from "zod";
-import {
-  clock,
-  digester,
-  mailer,
-  pause,
-  publicUrl,
-  random,
-  registry,
-  webSessions,
-} from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { browserCookie, browserIn, toKnownBrowser } from "../../frame/browser.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { sameSitePath } from "../../frame/pure/same-site-path.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { mailCode, mayAskForCode } from "../mail-code.ts";
 import { notRegistered, signInCode } from "./sign-in.mails.ts";
 import { AskForCodePage, EnterCodePage } from "./sign-in.page.tsx";
 import { secondsToSignIn } from "./sign-in.rules.ts";
 
-type Asking = Pick<
-  World,
-  "clock" | "digester" | "mailer" | "pause" | "publicUrl" | "random" | "registry" | "webSessions"
->;
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.pause,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
+type Asking = DepsFrom<typeof dependencies>;
 
 /** Longer than it takes to send a mail, so that the time of the answer does not say who is registered. */
 const millisecondsToAnswer = 1_000;
@@ -84,8 +82,5 @@ const mailWhoever = async (
 export const handler = page({
   name: "ask-for-code",
   for: "everyone",
-  run: given(
-    { clock, digester, mailer, pause, publicUrl, random, registry, webSessions },
-    askForCode,
-  ),
+  run: inject(dependencies, askForCode),
 });

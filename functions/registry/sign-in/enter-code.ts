@@ -1,18 +1,19 @@
-import { registry, webSessions } from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { browserIn } from "../../frame/browser.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { readConsent } from "../../frame/pure/consent.ts";
 import { sameSitePath } from "../../frame/pure/same-site-path.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { comeIn } from "../come-in.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
 import { codeInLink, mostTries, readCode } from "./sign-in.rules.ts";
 
+const dependencies = [providers.registry, providers.webSessions];
+
 /** Takes the mailed code. Its link only fills the form in: programs that look into mails sign nobody in. */
 export const enterCode =
-  (world: Pick<World, "registry" | "webSessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: Visit): Promise<Reply> => {
     const { frame, method, query, form, cookies } = visit;
     const browser = browserIn(cookies);
@@ -45,5 +46,5 @@ export const enterCode =
 export const handler = page({
   name: "enter-code",
   for: "everyone",
-  run: given({ registry, webSessions }, enterCode),
+  run: inject(dependencies, enterCode),
 });

@@ -1,14 +1,15 @@
-import { webSessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { seeOther, type Reply } from "../../frame/reply.ts";
 import { isNonceFor } from "../../frame/visitor.ts";
-import type { World } from "../../world.ts";
+
+const dependencies = [providers.webSessions];
 
 /** Ends the session in the store, so that a copied cookie is worth nothing either. */
 export const signOut =
-  ({ webSessions }: Pick<World, "webSessions">) =>
+  ({ webSessions }: DepsFrom<typeof dependencies>) =>
   async ({ frame, form, cookies }: Visit): Promise<Reply> => {
     // Signed out already, in another tab: that is what was asked for.
     if (frame.viewer) {
@@ -22,5 +23,5 @@ export const signOut =
 export const handler = page({
   name: "sign-out",
   for: "everyone",
-  run: given({ webSessions }, signOut),
+  run: inject(dependencies, signOut),
 });

@@ -1,18 +1,25 @@
-import { clock, passkeys, random, registry, webSessions } from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/real-world.ts";
 import { browserCookie, browserIn } from "../../frame/browser.ts";
-import { given } from "../../frame/given.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { sameSitePath } from "../../frame/pure/same-site-path.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { comeIn } from "../come-in.ts";
 import { UsePasskeyPage } from "./sign-in.page.tsx";
 import { secondsToSignIn } from "./sign-in.rules.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.passkeys,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
 /** Lets somebody in by a passkey alone. Each showing of the page asks a question that is answered once. */
 export const usePasskey =
-  (world: Pick<World, "clock" | "passkeys" | "random" | "registry" | "webSessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: Visit): Promise<Reply> => {
     const { frame, method, query, form, cookies } = visit;
     const browser = browserIn(cookies) ?? world.random.token();
@@ -41,5 +48,5 @@ const opening = (browser: string, challenge: string) => `passkey ${browser} ${ch
 export const handler = page({
   name: "use-passkey",
   for: "everyone",
-  run: given({ clock, passkeys, random, registry, webSessions }, usePasskey),
+  run: inject(dependencies, usePasskey),
 });

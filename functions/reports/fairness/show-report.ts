@@ -1,7 +1,7 @@
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
-import { clock, makeWorkbook, registry, reportSums } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
@@ -16,9 +16,16 @@ import { reportWorkbook } from "./report-workbook.rules.ts";
 
 type ReportVisit = Pick<SignedInVisit, "frame" | "viewer" | "query" | "path">;
 
+const dependencies = [
+  providers.clock,
+  providers.makeWorkbook,
+  providers.registry,
+  providers.reportSums,
+];
+
 /** The fairness report as a page, or all its tables as one sheet to download. */
 export const showReport =
-  (world: Pick<World, "clock" | "makeWorkbook" | "registry" | "reportSums">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query, path }: ReportVisit): Promise<Reply> => {
     if (!reportSeat(viewer)) throw new Forbidden("desk");
     const today = dayOf(world.clock.now());
@@ -80,5 +87,5 @@ const latestClusters = async (
 export const handler = page({
   name: "show-report",
   for: "signed-in",
-  run: given({ clock, makeWorkbook, registry, reportSums }, showReport),
+  run: inject(dependencies, showReport),
 });

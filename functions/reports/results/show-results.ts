@@ -1,11 +1,5 @@
-import {
-  clock,
-  makeDocument,
-  makeWorkbook,
-  registry,
-  reportSums,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
@@ -21,9 +15,17 @@ import { ResultsPage } from "./results.page.tsx";
 
 type ResultsVisit = Pick<SignedInVisit, "frame" | "viewer" | "query" | "params">;
 
+const dependencies = [
+  providers.clock,
+  providers.makeDocument,
+  providers.makeWorkbook,
+  providers.registry,
+  providers.reportSums,
+];
+
 /** The half-year or yearly report as a page, as tables, or as a text to go on with. */
 export const showResults =
-  (world: Pick<World, "clock" | "makeDocument" | "makeWorkbook" | "registry" | "reportSums">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query, params }: ResultsVisit): Promise<Reply> => {
     if (!reportSeat(viewer)) throw new Forbidden("desk");
     const today = dayOf(world.clock.now());
@@ -64,5 +66,5 @@ export const gatherResults =
 export const handler = page({
   name: "show-results",
   for: "signed-in",
-  run: given({ clock, makeDocument, makeWorkbook, registry, reportSums }, showResults),
+  run: inject(dependencies, showResults),
 });

@@ -1,14 +1,13 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import type { Waiting } from "../../../schemas/stage.ts";
-import { clock, registry, reportSums, standings } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden } from "../../frame/pure/errors.ts";
 import { reportSeat } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { forecast, isKnownEnough } from "./forecast.rules.ts";
 import { type PlaceNames, SeasonPage } from "./season.page.tsx";
 import { standsIn } from "./season.rules.ts";
@@ -17,9 +16,16 @@ import { seasonWords } from "./season.words.ts";
 /** Days of the forecast that are shown, the next ones. */
 const mostDays = 10;
 
+const dependencies = [
+  providers.clock,
+  providers.registry,
+  providers.reportSums,
+  providers.standings,
+];
+
 /** How many nominations of a season, or of all, stand where, how old they are, and what will be late. */
 export const showSeason =
-  (world: Pick<World, "clock" | "registry" | "reportSums" | "standings">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
     if (!reportSeat(viewer)) throw new Forbidden("desk");
     const { registry, reportSums, standings } = world;
@@ -75,5 +81,5 @@ const roleOf: Readonly<Record<Exclude<Waiting["awaited"], "revision">, RoleName>
 export const handler = page({
   name: "show-season",
   for: "signed-in",
-  run: given({ clock, registry, reportSums, standings }, showSeason),
+  run: inject(dependencies, showSeason),
 });

@@ -3,20 +3,8 @@ import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { CandidateResult, Session } from "../../../schemas/session.ts";
 import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/steps.ts";
-import {
-  checkpoints,
-  clock,
-  digester,
-  executions,
-  links,
-  mailer,
-  movedHeads,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -33,6 +21,20 @@ import { tellKeptBack } from "../tell-kept-back.ts";
 import { announcedAs } from "./announced-as.rules.ts";
 import { resultTold, sessionAnnounced, sessionCancelled } from "./results.mails.ts";
 
+const dependencies = [
+  providers.checkpoints,
+  providers.clock,
+  providers.digester,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.movedHeads,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /**
  * Gives every nomination its result and resumes its workflow. Those that nothing was decided about,
  * and those that are frozen now, go on waiting for a later session. Whoever opened the session, its
@@ -40,22 +42,7 @@ import { resultTold, sessionAnnounced, sessionCancelled } from "./results.mails.
  * Safe to repeat: a stage keeps its first answer, and nobody is told twice.
  */
 export const announceResult =
-  (
-    world: Pick<
-      World,
-      | "checkpoints"
-      | "clock"
-      | "digester"
-      | "executions"
-      | "links"
-      | "mailer"
-      | "movedHeads"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ sessionId }: AnnounceResultInput): Promise<AnnounceResultOutput> => {
     const counted = await world.sessions.find(sessionId);
     if (!counted) throw new NotFound(sessionId);
@@ -206,20 +193,5 @@ export const handler = step({
   name: "announce-result",
   input: AnnounceResultInput,
   output: AnnounceResultOutput,
-  run: given(
-    {
-      checkpoints,
-      clock,
-      digester,
-      executions,
-      links,
-      mailer,
-      movedHeads,
-      nominations,
-      publicUrl,
-      registry,
-      sessions,
-    },
-    announceResult,
-  ),
+  run: inject(dependencies, announceResult),
 });

@@ -1,21 +1,8 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { linkPlace } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import {
-  ballotBoxes,
-  ballotSealer,
-  castSeals,
-  clock,
-  executions,
-  links,
-  mailer,
-  publicUrl,
-  registry,
-  seating,
-  sessions,
-  stampBallot,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { type Frame, pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -42,25 +29,24 @@ type Voting = {
   readonly mandate: Mandate | undefined;
 };
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotSealer,
+  providers.castSeals,
+  providers.clock,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+  providers.stampBallot,
+];
+
 /** The ballot of one voter: shown on GET; checked, shown for review and cast on POST. */
 export const castBallot =
-  (
-    world: Pick<
-      World,
-      | "ballotBoxes"
-      | "ballotSealer"
-      | "castSeals"
-      | "clock"
-      | "executions"
-      | "links"
-      | "mailer"
-      | "publicUrl"
-      | "registry"
-      | "seating"
-      | "sessions"
-      | "stampBallot"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, method, token, form, query }: LinkVisit): Promise<Reply> => {
     const followed = await followBallotLink(world)(token);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
@@ -174,21 +160,5 @@ const posted = async (
 export const handler = page({
   name: "cast-ballot",
   for: "link",
-  run: given(
-    {
-      ballotBoxes,
-      ballotSealer,
-      castSeals,
-      clock,
-      executions,
-      links,
-      mailer,
-      publicUrl,
-      registry,
-      seating,
-      sessions,
-      stampBallot,
-    },
-    castBallot,
-  ),
+  run: inject(dependencies, castBallot),
 });

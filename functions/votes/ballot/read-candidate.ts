@@ -1,14 +1,6 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
-import {
-  clock,
-  digester,
-  files,
-  links,
-  nominations,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { show, type Reply } from "../../frame/reply.ts";
@@ -25,14 +17,19 @@ import { CandidatePage } from "./candidate.page.tsx";
 
 type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.files,
+  providers.links,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
+
 /** A nominee's dossier, and its files, for whoever was asked to vote on it. */
 export const readCandidate =
-  (
-    world: Pick<
-      World,
-      "clock" | "digester" | "files" | "links" | "nominations" | "registry" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
     const followed = await followLink(world)(token, "ballot");
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
@@ -93,5 +90,5 @@ const dossierOf = async (
 export const handler = page({
   name: "read-candidate",
   for: "link",
-  run: given({ clock, digester, files, links, nominations, registry, sessions }, readCandidate),
+  run: inject(dependencies, readCandidate),
 });

@@ -2,49 +2,36 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Session, SessionResult } from "../../../schemas/session.ts";
 import { TallySessionInput, TallySessionOutput } from "../../../schemas/steps.ts";
-import {
-  ballotBoxes,
-  ballotKeys,
-  ballotSealer,
-  clock,
-  digester,
-  mailRecords,
-  nominations,
-  random,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after, secondsBetween } from "../../frame/pure/dates.ts";
 import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
 import { endCancelled } from "../alter-session.ts";
 import { lastTie } from "../results.rules.ts";
 import { countRound } from "./count-round.ts";
 import { putOpinionsIn } from "./put-opinions-in.ts";
 import { waitForUnreached } from "./wait-for-unreached.ts";
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotKeys,
+  providers.ballotSealer,
+  providers.clock,
+  providers.digester,
+  providers.mailRecords,
+  providers.nominations,
+  providers.random,
+  providers.seating,
+  providers.sessions,
+];
+
 /**
  * Counts a round once. A repeat finds the stored result and answers as the first time; a round whose
  * closing was moved goes on, and one that was cancelled is never opened.
  */
 export const tallySession =
-  (
-    world: Pick<
-      World,
-      | "ballotBoxes"
-      | "ballotKeys"
-      | "ballotSealer"
-      | "clock"
-      | "digester"
-      | "mailRecords"
-      | "nominations"
-      | "random"
-      | "seating"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ sessionId, round }: TallySessionInput): Promise<TallySessionOutput> => {
     const session = await world.sessions.find(sessionId);
     if (!session) throw new NotFound(sessionId);
@@ -108,19 +95,5 @@ export const handler = step({
   name: "tally-session",
   input: TallySessionInput,
   output: TallySessionOutput,
-  run: given(
-    {
-      ballotBoxes,
-      ballotKeys,
-      ballotSealer,
-      clock,
-      digester,
-      mailRecords,
-      nominations,
-      random,
-      seating,
-      sessions,
-    },
-    tallySession,
-  ),
+  run: inject(dependencies, tallySession),
 });

@@ -1,18 +1,7 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import {
-  ballotBoxes,
-  clock,
-  digester,
-  links,
-  mailer,
-  publicUrl,
-  random,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -135,8 +124,19 @@ const typedIn = (form: URLSearchParams): DeputyForm => ({
 export const handler = page({
   name: "name-deputy",
   for: "link",
-  run: given(
-    { ballotBoxes, clock, digester, links, mailer, publicUrl, random, registry, seating, sessions },
+  run: inject(
+    [
+      providers.ballotBoxes,
+      providers.clock,
+      providers.digester,
+      providers.links,
+      providers.mailer,
+      providers.publicUrl,
+      providers.random,
+      providers.registry,
+      providers.seating,
+      providers.sessions,
+    ],
     nameDeputyRoute,
   ),
 });

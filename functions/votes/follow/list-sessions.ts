@@ -1,19 +1,25 @@
-import { clock, nominations, registry, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { seatOf } from "../../frame/pure/permissions.ts";
 import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
 import { seenSessions } from "../find-session.ts";
 import { bodiesOf } from "../session-body.rules.ts";
 import { anybodyWaits } from "../session-nominations.ts";
 import { voteWords } from "../votes.words.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
 
+const dependencies = [
+  providers.clock,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
+
 /** The sessions that the viewer may see, some seasons at a time, and those that the viewer may open. */
 export const listSessions =
-  (world: Pick<World, "clock" | "nominations" | "registry" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({
     frame,
     viewer,
@@ -48,5 +54,5 @@ export const listSessions =
 export const handler = page({
   name: "list-sessions",
   for: "signed-in",
-  run: given({ clock, nominations, registry, sessions }, listSessions),
+  run: inject(dependencies, listSessions),
 });

@@ -1,14 +1,6 @@
 import type { Session } from "../../../schemas/session.ts";
-import {
-  ballotBoxes,
-  clock,
-  mailRecords,
-  nominations,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -24,14 +16,19 @@ import { SessionPage, type SessionAct } from "./session.page.tsx";
 
 type SessionVisit = Pick<SignedInVisit, "params" | "query" | "frame" | "viewer">;
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
 /** One session as a page. */
 export const showSession =
-  (
-    world: Pick<
-      World,
-      "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "registry" | "seating" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ params, query, frame, viewer }: SessionVisit): Promise<Reply> => {
     const { session, season, clusters } = await findSeenSession(world)(viewer, params["id"]);
     const mayRun = mayRunSession(viewer, session, clusters);
@@ -99,9 +96,6 @@ const saidIn = (query: URLSearchParams): SessionAct | undefined =>
 export const handler = page({
   name: "show-session",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => sessions().find(id),
-  run: given(
-    { ballotBoxes, clock, mailRecords, nominations, registry, seating, sessions },
-    showSession,
-  ),
+  ahead: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  run: inject(dependencies, showSession),
 });

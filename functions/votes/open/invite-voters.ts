@@ -3,19 +3,8 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Extension } from "../../../schemas/session-acts.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import { InviteVotersInput, Parked } from "../../../schemas/steps.ts";
-import {
-  ballotBoxes,
-  ballotKeys,
-  clock,
-  executions,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -32,6 +21,19 @@ import { ballotMailId, ballotReaders } from "../session.mails.ts";
 import { tellKeptBack } from "../tell-kept-back.ts";
 import { ballotExtended, votersUnreached } from "./invite-voters.mails.ts";
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotKeys,
+  providers.clock,
+  providers.executions,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
 /**
  * Parks the token, opens the round's box under a key of its own, and mails every voter a link, and the
  * deputies of the round before one of their own; of more time, when the round was extended, it tells
@@ -39,21 +41,7 @@ import { ballotExtended, votersUnreached } from "./invite-voters.mails.ts";
  * the wait.
  */
 export const inviteVoters =
-  (
-    world: Pick<
-      World,
-      | "ballotBoxes"
-      | "ballotKeys"
-      | "clock"
-      | "executions"
-      | "mailer"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-      | "seating"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ sessionId, round, taskToken }: InviteVotersInput): Promise<Parked> => {
     const session = await world.sessions.find(sessionId);
     if (!session) throw new NotFound(sessionId);
@@ -192,19 +180,5 @@ export const handler = step({
   name: "invite-voters",
   input: InviteVotersInput,
   output: Parked,
-  run: given(
-    {
-      ballotBoxes,
-      ballotKeys,
-      clock,
-      executions,
-      mailer,
-      nominations,
-      publicUrl,
-      registry,
-      seating,
-      sessions,
-    },
-    inviteVoters,
-  ),
+  run: inject(dependencies, inviteVoters),
 });

@@ -1,14 +1,7 @@
 import { Id } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import {
-  clock,
-  executions,
-  nominations,
-  random,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { dayOf } from "../../frame/pure/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../frame/pure/errors.ts";
@@ -38,11 +31,18 @@ type Desk = {
   readonly waiting: Listing;
 };
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.nominations,
+  providers.random,
+  providers.registry,
+  providers.sessions,
+];
+
 /** Opens a session over the nominations that wait: the form on GET; on POST a last look, then the act. */
 export const openSessionRoute =
-  (
-    world: Pick<World, "clock" | "executions" | "nominations" | "random" | "registry" | "sessions">,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async (visit: OpenVisit): Promise<Reply> => {
     const { method, query, form, viewer } = visit;
     const season = await world.registry.season(query.get("season") ?? "");
@@ -166,5 +166,5 @@ const formPage = async (
 export const handler = page({
   name: "open-session",
   for: "signed-in",
-  run: given({ clock, executions, nominations, random, registry, sessions }, openSessionRoute),
+  run: inject(dependencies, openSessionRoute),
 });

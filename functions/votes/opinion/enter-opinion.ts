@@ -2,22 +2,8 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import {
-  ballotBoxes,
-  ballotSealer,
-  clock,
-  files,
-  mailer,
-  opinionScans,
-  publicUrl,
-  random,
-  readingSealer,
-  registry,
-  seating,
-  sessions,
-  stampBallot,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { after } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
@@ -50,22 +36,23 @@ type Reading = {
   /** The paper that is read: the newest for whoever types it in, the same one for whoever compares. */
   readonly scan: PinnedScan | undefined;
 };
-type OpinionWorld = Pick<
-  World,
-  | "ballotBoxes"
-  | "ballotSealer"
-  | "clock"
-  | "files"
-  | "mailer"
-  | "opinionScans"
-  | "publicUrl"
-  | "random"
-  | "readingSealer"
-  | "registry"
-  | "seating"
-  | "sessions"
-  | "stampBallot"
->;
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotSealer,
+  providers.clock,
+  providers.files,
+  providers.mailer,
+  providers.opinionScans,
+  providers.publicUrl,
+  providers.random,
+  providers.readingSealer,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+  providers.stampBallot,
+];
+type OpinionWorld = DepsFrom<typeof dependencies>;
 
 /**
  * The paper of one absent member: its scan, and what two people read on it, each for themselves. Nothing
@@ -225,23 +212,6 @@ const posted = async (world: OpinionWorld, reading: Reading): Promise<Reply> => 
 export const handler = page({
   name: "enter-opinion",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => sessions().find(id),
-  run: given(
-    {
-      ballotBoxes,
-      ballotSealer,
-      clock,
-      files,
-      mailer,
-      opinionScans,
-      publicUrl,
-      random,
-      readingSealer,
-      registry,
-      seating,
-      sessions,
-      stampBallot,
-    },
-    enterOpinionRoute,
-  ),
+  ahead: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  run: inject(dependencies, enterOpinionRoute),
 });

@@ -1,6 +1,6 @@
 import type { Session } from "../../../schemas/session.ts";
-import { ballotBoxes, clock, registry, seating, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -12,9 +12,17 @@ import { standingOf } from "./opinion.rules.ts";
 
 type ListVisit = Pick<SignedInVisit, "params" | "frame" | "viewer">;
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
 /** The members whose papers the viewer types in, or compares. It asks for no marker of any voter. */
 export const listOpinions =
-  (world: Pick<World, "ballotBoxes" | "clock" | "registry" | "seating" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ params, frame, viewer }: ListVisit): Promise<Reply> => {
     const { session, reader } = await findOpinionSession(world)(viewer, params["id"]);
     const open = session.state === "open" && session.closesAt > world.clock.now();
@@ -56,6 +64,6 @@ const absentMembers = (
 export const handler = page({
   name: "list-opinions",
   for: "signed-in",
-  ahead: ({ params }) => sessions().find(params["id"] ?? ""),
-  run: given({ ballotBoxes, clock, registry, seating, sessions }, listOpinions),
+  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, listOpinions),
 });

@@ -1,18 +1,8 @@
-import {
-  ballotBoxes,
-  clock,
-  files,
-  links,
-  readingSealer,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import type { World } from "../../world.ts";
 import { followBallotLink } from "../ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
 import { bytesOf } from "./record-reading.ts";
@@ -20,21 +10,20 @@ import { requestedPage } from "./scan-pages.rules.ts";
 
 type LinkVisit = Pick<Visit, "frame" | "path" | "query"> & { readonly token: string };
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.files,
+  providers.links,
+  providers.readingSealer,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
 /** What was typed in as a member's own opinion, for whoever holds that member's link: not for a deputy. */
 export const showOwnOpinion =
-  (
-    world: Pick<
-      World,
-      | "ballotBoxes"
-      | "clock"
-      | "files"
-      | "links"
-      | "readingSealer"
-      | "registry"
-      | "seating"
-      | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, path, query, token }: LinkVisit): Promise<Reply> => {
     const followed = await followBallotLink(world)(token);
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
@@ -66,8 +55,5 @@ export const showOwnOpinion =
 export const handler = page({
   name: "show-own-opinion",
   for: "link",
-  run: given(
-    { ballotBoxes, clock, files, links, readingSealer, registry, seating, sessions },
-    showOwnOpinion,
-  ),
+  run: inject(dependencies, showOwnOpinion),
 });

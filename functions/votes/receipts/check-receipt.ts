@@ -1,7 +1,7 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { ballotBoxes, ballotSealer, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { show, type Reply } from "../../frame/reply.ts";
 import type { World } from "../../world.ts";
@@ -17,9 +17,11 @@ import { receiptWords } from "./receipts.words.ts";
 
 type Asked = Pick<Visit, "method" | "frame" | "query" | "form">;
 
+const dependencies = [providers.ballotBoxes, providers.ballotSealer, providers.sessions];
+
 /** Shows whoever holds a receipt, and needs nothing else, what became of its ballot. */
 export const checkReceipt =
-  (world: Pick<World, "ballotBoxes" | "ballotSealer" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ method, frame, query, form }: Asked): Promise<Reply> => {
     const from = method === "POST" ? form : query;
     const typed = {
@@ -68,5 +70,5 @@ const standing = async (
 export const handler = page({
   name: "check-receipt",
   for: "everyone",
-  run: given({ ballotBoxes, ballotSealer, sessions }, checkReceipt),
+  run: inject(dependencies, checkReceipt),
 });

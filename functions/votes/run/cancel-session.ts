@@ -2,8 +2,8 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { Cancellation } from "../../../schemas/session-acts.ts";
-import { ballotBoxes, clock, executions, registry, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -18,9 +18,17 @@ import { sessionActWords } from "./session-acts.words.ts";
 
 type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "viewer">;
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.registry,
+  providers.sessions,
+];
+
 /** Ends a session without a count: its reason on GET, the act on POST. */
 export const cancelSessionRoute =
-  (world: Pick<World, "ballotBoxes" | "clock" | "executions" | "registry" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ method, params, form, frame, viewer }: ActVisit): Promise<Reply> => {
     const session = await findRunSession(world)(viewer, params["id"]);
     const { closed, cancel } = sessionActWords[frame.language];
@@ -125,6 +133,6 @@ const ended = async (
 export const handler = page({
   name: "cancel-session",
   for: "signed-in",
-  ahead: ({ params }) => sessions().find(params["id"] ?? ""),
-  run: given({ ballotBoxes, clock, executions, registry, sessions }, cancelSessionRoute),
+  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, cancelSessionRoute),
 });

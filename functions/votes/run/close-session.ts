@@ -1,14 +1,6 @@
 import type { Session } from "../../../schemas/session.ts";
-import {
-  ballotBoxes,
-  clock,
-  executions,
-  nominations,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { reportResumeFailure } from "../../frame/report-failure.ts";
@@ -21,14 +13,19 @@ import { sessionActWords } from "./session-acts.words.ts";
 
 type ActVisit = Pick<SignedInVisit, "method" | "params" | "frame" | "viewer">;
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.nominations,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
 /** Closes a session before its time, if no ballot that is missing can matter. */
 export const closeSession =
-  (
-    world: Pick<
-      World,
-      "ballotBoxes" | "clock" | "executions" | "nominations" | "registry" | "seating" | "sessions"
-    >,
-  ) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ method, params, frame, viewer }: ActVisit): Promise<Reply> => {
     const session = await findRunSession(world)(viewer, params["id"]);
     const { closed, close } = sessionActWords[frame.language];
@@ -94,9 +91,6 @@ const resumed = async (
 export const handler = page({
   name: "close-session",
   for: "signed-in",
-  ahead: ({ params }) => sessions().find(params["id"] ?? ""),
-  run: given(
-    { ballotBoxes, clock, executions, nominations, registry, seating, sessions },
-    closeSession,
-  ),
+  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, closeSession),
 });

@@ -1,8 +1,8 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Instant } from "../../../schemas/primitives.ts";
 import type { Session, SessionHead } from "../../../schemas/session.ts";
-import { ballotBoxes, clock, executions, registry, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { after, dayOf, secondsBetween } from "../../frame/pure/dates.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
@@ -18,9 +18,17 @@ type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "vi
 
 const usualDays = 2;
 
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.registry,
+  providers.sessions,
+];
+
 /** Gives a session more time: typed on GET, done on POST, once however often the form is sent. */
 export const extendSessionRoute =
-  (world: Pick<World, "ballotBoxes" | "clock" | "executions" | "registry" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ method, params, form, frame, viewer }: ActVisit): Promise<Reply> => {
     const session = await findRunSession(world)(viewer, params["id"]);
     const { closesAt: from } = session;
@@ -117,6 +125,6 @@ const resumed = async (
 export const handler = page({
   name: "extend-session",
   for: "signed-in",
-  ahead: ({ params }) => sessions().find(params["id"] ?? ""),
-  run: given({ ballotBoxes, clock, executions, registry, sessions }, extendSessionRoute),
+  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, extendSessionRoute),
 });

@@ -1,16 +1,6 @@
 import type { Session, Voter } from "../../../schemas/session.ts";
-import {
-  ballotBoxes,
-  clock,
-  mailer,
-  mailRecords,
-  nominations,
-  publicUrl,
-  registry,
-  seating,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { inject } from "../../frame/given.ts";
 import { page, type SignedInVisit } from "../../frame/page.ts";
 import { StaleWrite } from "../../frame/pure/errors.ts";
 import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
@@ -151,19 +141,19 @@ const remind = async (
 export const handler = page({
   name: "remind-voters",
   for: "signed-in",
-  ahead: ({ params }) => sessions().find(params["id"] ?? ""),
-  run: given(
-    {
-      ballotBoxes,
-      clock,
-      mailer,
-      mailRecords,
-      nominations,
-      publicUrl,
-      registry,
-      seating,
-      sessions,
-    },
+  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(
+    [
+      providers.ballotBoxes,
+      providers.clock,
+      providers.mailer,
+      providers.mailRecords,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+      providers.seating,
+      providers.sessions,
+    ],
     remindVotersRoute,
   ),
 });

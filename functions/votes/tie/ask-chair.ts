@@ -4,15 +4,8 @@ import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { AskChairInput, Parked } from "../../../schemas/steps.ts";
-import {
-  clock,
-  executions,
-  mailer,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after, dayOf } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
@@ -21,12 +14,21 @@ import { lastTie } from "../results.rules.ts";
 import { recusedFrom } from "../seats.rules.ts";
 import { chairAsked } from "./chair.mails.ts";
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /**
  * Parks the token and mails the chair a link to settle the tie. Safe to repeat: one mail for each
  * time of asking. Without a chair who may decide there is nothing to wait for.
  */
 export const askChair =
-  (world: Pick<World, "clock" | "executions" | "mailer" | "publicUrl" | "registry" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ sessionId, taskToken }: AskChairInput): Promise<Parked> => {
     const { sessions, executions, clock } = world;
     const session = await sessions.find(sessionId);
@@ -118,5 +120,5 @@ export const handler = step({
   name: "ask-chair",
   input: AskChairInput,
   output: Parked,
-  run: given({ clock, executions, mailer, publicUrl, registry, sessions }, askChair),
+  run: inject(dependencies, askChair),
 });

@@ -1,23 +1,14 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { ChairDecision } from "../../../schemas/session-acts.ts";
 import type { Session } from "../../../schemas/session.ts";
-import {
-  clock,
-  executions,
-  links,
-  mailer,
-  nominations,
-  publicUrl,
-  registry,
-  sessions,
-} from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { page, type Visit } from "../../frame/page.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { pathOf } from "../../frame/pure/frame.ts";
 import { seeOther, show, type Reply } from "../../frame/reply.ts";
 import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { followLink, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { followLink } from "../../frame/links/follow-link.ts";
 import { reportResumeFailure } from "../../frame/report-failure.ts";
 import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
 import type { World } from "../../world.ts";
@@ -29,9 +20,20 @@ import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 
 type LinkVisit = Pick<Visit, "method" | "form" | "frame"> & { readonly token: string };
 
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
 /** The chair's page for a tie: shown on GET, decided on POST, once. */
 export const decideTie =
-  (world: Required<LinkWorld> & Pick<World, "executions" | "nominations" | "sessions">) =>
+  (world: DepsFrom<typeof dependencies>) =>
   async ({ frame, method, token, form }: LinkVisit): Promise<Reply> => {
     const followed = await followLink(world)(token, "chair");
     if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
@@ -127,8 +129,5 @@ const recorded = (
 export const handler = page({
   name: "decide-tie",
   for: "link",
-  run: given(
-    { clock, executions, links, mailer, nominations, publicUrl, registry, sessions },
-    decideTie,
-  ),
+  run: inject(dependencies, decideTie),
 });

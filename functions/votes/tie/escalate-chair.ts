@@ -1,11 +1,12 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/steps.ts";
-import { clock, mailRecords, sessions } from "../../adapters/real-world.ts";
-import { given } from "../../frame/given.ts";
+import * as providers from "../../adapters/real-world.ts";
+import { type DepsFrom, inject } from "../../frame/given.ts";
 import { after, secondsBetween } from "../../frame/pure/dates.ts";
 import { NotFound } from "../../frame/pure/errors.ts";
 import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
+
+const dependencies = [providers.clock, providers.mailRecords, providers.sessions];
 
 /**
  * What a workflow does whose chair did not answer in time: a decision that came at the same second
@@ -13,7 +14,7 @@ import type { World } from "../../world.ts";
  * mail has reached is asked twice as often. A repeat finds the wait prolonged. Never decides by itself.
  */
 export const escalateChair =
-  ({ sessions, mailRecords, clock }: Pick<World, "clock" | "mailRecords" | "sessions">) =>
+  ({ sessions, mailRecords, clock }: DepsFrom<typeof dependencies>) =>
   async ({ sessionId }: EscalateChairInput): Promise<EscalateChairOutput> => {
     const session = await sessions.find(sessionId);
     if (!session) throw new NotFound(sessionId);
@@ -39,5 +40,5 @@ export const handler = step({
   name: "escalate-chair",
   input: EscalateChairInput,
   output: EscalateChairOutput,
-  run: given({ clock, mailRecords, sessions }, escalateChair),
+  run: inject(dependencies, escalateChair),
 });

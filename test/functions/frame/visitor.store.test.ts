@@ -8,7 +8,7 @@ import { embeddedStores } from "../../support/embedded-stores.ts";
 const lan = { id: "lan", name: "Y Lan", email: "lan@kon-tum.example" };
 const seat = { role: "reviewer", organisationId: "lm-kon-tum", personId: lan.id };
 const know = (person: typeof lan, role: object) =>
-  registry().load(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
+  registry.get().load(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
 
 let stores: Awaited<ReturnType<typeof embeddedStores>>;
 beforeAll(async () => {
@@ -25,7 +25,7 @@ afterAll(async () => {
 
 describe("whoever is behind a session cookie", () => {
   it("is the person with the seats of today, and nobody by another cookie", async () => {
-    const cookie = await webSessions().start(lan);
+    const cookie = await webSessions.get().start(lan);
     expect(await viewerOf(cookie)).toMatchObject({ person: lan, seats: [seat] });
     for (const other of [undefined, "", "A".repeat(43), `${cookie} `, `${cookie}x`])
       expect(await viewerOf(other)).toBeUndefined();
@@ -33,16 +33,16 @@ describe("whoever is behind a session cookie", () => {
 
   it("holds no seat any more from the day on in which it passed to somebody else", async () => {
     vi.setSystemTime(Date.parse("2022-10-12T16:59:59Z"));
-    const cookie = await webSessions().start(lan);
+    const cookie = await webSessions.get().start(lan);
     expect(await viewerOf(cookie)).toMatchObject({ seats: [seat] });
     vi.setSystemTime(Date.parse("2022-10-12T17:00:00Z")); // The next day in Vietnam.
     expect(await viewerOf(cookie)).toMatchObject({ person: lan, seats: [] });
   });
 
   it("is nobody half a day later, or once signed out", async () => {
-    const cookie = await webSessions().start(lan);
-    const out = await webSessions().start(lan);
-    await webSessions().end(out);
+    const cookie = await webSessions.get().start(lan);
+    const out = await webSessions.get().start(lan);
+    await webSessions.get().end(out);
     expect(await viewerOf(out)).toBeUndefined();
     vi.setSystemTime(Date.now() + 12 * 3_600_000 - 1_000);
     expect(await viewerOf(cookie)).toBeDefined();
@@ -51,7 +51,7 @@ describe("whoever is behind a session cookie", () => {
   });
 
   it("is nobody once the address by which they signed in is another's", async () => {
-    const cookie = await webSessions().start(lan);
+    const cookie = await webSessions.get().start(lan);
     expect(await viewerOf(cookie)).toBeDefined();
     await know({ ...lan, email: "y-lan@kon-tum.example" }, { from: "2021-01-01" });
     expect(await viewerOf(cookie)).toBeUndefined();
