@@ -1,4 +1,4 @@
-import { StaleWrite, Unavailable } from "../frame/pure/errors.ts";
+import { StaleWrite, Unavailable } from "../platform/pure/errors.ts";
 
 const busy = new Set([
   "ThrottlingException",

@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import type { HookCaller } from "../world.ts";
+import type { HookCaller } from "../ports/webhooks.ts";
 
 /** Whoever takes longer than that is asked again later. */
 const mostMilliseconds = 5_000;

@@ -1,5 +1,5 @@
 import { randomBytes, randomInt } from "node:crypto";
-import type { Clock, Random } from "../world.ts";
+import type { Clock, Random } from "../ports/system.ts";
 
 const letters = "0123456789abcdefghijklmnopqrstuvwxyz";
 const receiptLetters = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";

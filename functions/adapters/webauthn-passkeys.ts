@@ -1,10 +1,11 @@
 import * as z from "zod";
 import { Passkey } from "../../schemas/passkey.ts";
 import { Slug } from "../../schemas/primitives.ts";
-import type { Clock, Passkeys } from "../world.ts";
-import { digest, keys } from "./keys.ts";
-import type { LockedMarks, Stamping } from "./s3-locked-marks.ts";
-import type { WorkTable } from "./work-table.ts";
+import type { Passkeys } from "../ports/auth.ts";
+import type { Clock } from "../ports/system.ts";
+import { digest, keys } from "./dynamodb/keys.ts";
+import type { LockedMarks, Stamping } from "./s3/s3-locked-marks.ts";
+import type { WorkTable } from "./dynamodb/work-table.ts";
 
 /** Large, and needed by few of those who sign in. */
 const webauthn = () => import("@simplewebauthn/server");

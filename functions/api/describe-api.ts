@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { HookCall } from "../../schemas/hook.ts";
-import { ApiProblem } from "../frame/problem-details.ts";
+import { ApiProblem } from "../platform/problem-details.ts";
 import { type Operation, operation } from "./operation.ts";
 
 type Needs = {

@@ -11,9 +11,9 @@ import {
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
 import { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { VoteRule } from "../../schemas/vote-rule.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { councilRule, ruleFor } from "../votes/applicable-rule.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 import { operation } from "./operation.ts";
 
 /** The catalogue of awards, with the rules of votes on a day. */

@@ -4,11 +4,12 @@ import { Slug } from "../../schemas/primitives.ts";
 import { fitsDeskFilter, type DeskFilter } from "../desk/board/desk-filter.rules.ts";
 import { listDesk } from "../desk/board/list-desk.ts";
 import type { DeskRow } from "../desk/desk.rules.ts";
-import { Forbidden } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { deskSeat, seatOf } from "../frame/pure/permissions.ts";
+import { Forbidden } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { deskSeat, seatOf } from "../platform/pure/permissions.ts";
 import { awaitedNominations, ownNominations } from "../nominations/list/own-nominations.ts";
-import type { Page, World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
+import type { Page } from "../ports/paging.ts";
 import { nominationRow, NominationsAnswer } from "./nomination-answer.ts";
 import { operation } from "./operation.ts";
 

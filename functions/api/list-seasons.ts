@@ -2,8 +2,8 @@ import * as z from "zod";
 import { isAwardCode } from "../../schemas/catalogue/awards.ts";
 import { AwardCodeSchema } from "../../schemas/nomination.ts";
 import { Season } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { operation } from "./operation.ts";
 
 /** The seasons of nominations. */

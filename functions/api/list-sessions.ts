@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { seenSessions } from "../votes/find-session.ts";
-import { shownState } from "../votes/rounds.rules.ts";
-import type { World } from "../world.ts";
+import { shownState } from "../../schemas/rules/rounds.rules.ts";
+import type { World } from "../ports/deps.ts";
 import { operation } from "./operation.ts";
 import { SessionsAnswer } from "./show-session.ts";
 

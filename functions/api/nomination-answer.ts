@@ -12,9 +12,9 @@ import {
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry.ts";
 import { isOverdue } from "../desk/board/desk-filter.rules.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { restsSince } from "../nominations/freeze.rules.ts";
-import { citedPath } from "../nominations/number.rules.ts";
+import { citedPath } from "../../schemas/rules/decision-number.rules.ts";
 import { RelatedDecision } from "./show-decision.ts";
 
 type Known = {

@@ -1,6 +1,6 @@
 import type * as z from "zod";
 import type { Bilingual } from "../../schemas/primitives.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
 
 /** What became of a call of an operation. */
 type Served =

@@ -1,13 +1,13 @@
 import * as z from "zod";
 import type { Amended } from "../../schemas/decision.ts";
 import { Id, Language } from "../../schemas/primitives.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { ownerSeat } from "../frame/pure/permissions.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { ownerSeat } from "../platform/pure/permissions.ts";
 import { gapsOf } from "../nominations/checklist.rules.ts";
 import { readStanding } from "../nominations/follow/read-standing.ts";
 import type { NominationStanding } from "../nominations/follow/standing.rules.ts";
-import { decisionNumber, verifyPath, yearOf } from "../nominations/number.rules.ts";
-import type { World } from "../world.ts";
+import { decisionNumber, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
+import type { World } from "../ports/deps.ts";
 import { NominationAnswer, nominationRow } from "./nomination-answer.ts";
 import { operation } from "./operation.ts";
 

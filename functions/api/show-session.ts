@@ -10,8 +10,8 @@ import {
 } from "../../schemas/session.ts";
 import { findSeenSession } from "../votes/find-session.ts";
 import { finalResults, resultSentence } from "../votes/results.rules.ts";
-import { candidatesOf, shownState } from "../votes/rounds.rules.ts";
-import type { World } from "../world.ts";
+import { candidatesOf, shownState } from "../../schemas/rules/rounds.rules.ts";
+import type { World } from "../ports/deps.ts";
 import { operation } from "./operation.ts";
 
 /** One session, for those who may see it. */

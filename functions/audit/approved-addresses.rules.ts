@@ -1,6 +1,6 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatEvent } from "../../schemas/seat-change.ts";
-import { type HeldSeat, seatsInLog } from "../registry/seat-log.rules.ts";
+import { type HeldSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
 
 /** A deciding seat with the address that was approved for it. */
 type TrackedSeat = HeldSeat & {

@@ -1,7 +1,7 @@
 import type { Amended, Decision } from "../../schemas/decision.ts";
 import type { Check } from "../../schemas/verification.ts";
 import { markOf } from "../decisions/standing.rules.ts";
-import { decisionNumber } from "../nominations/number.rules.ts";
+import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
 import { differing } from "./differing.rules.ts";
 
 /** A decision among all those of its season and all that it names, itself left out. */

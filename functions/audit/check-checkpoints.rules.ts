@@ -2,7 +2,7 @@ import type { Checkpoint, Head, KeptCheckpoint } from "../../schemas/checkpoint.
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { canonical, chainStart } from "../frame/pure/audit-chain.ts";
+import { canonical, chainStart } from "../../schemas/values/audit-chain.ts";
 
 /** An end of a chain as a checkpoint sealed it. */
 type SealedHead = Head & { readonly by: Pick<Checkpoint, "number" | "at"> };

@@ -1,7 +1,7 @@
 import type { Ballot, CandidateResult, Session, SessionResult } from "../../schemas/session.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { canonical } from "../frame/pure/audit-chain.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { canonical } from "../../schemas/values/audit-chain.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { tally, type Counted } from "../votes/count/tally.rules.ts";
 import { resultSentence } from "../votes/results.rules.ts";
 import { hasTooFewBallots } from "../votes/secrecy.rules.ts";

@@ -1,5 +1,5 @@
 import type { Check } from "../../schemas/verification.ts";
-import { amendment, leftBehind, openRecord } from "../nominations/left-behind.rules.ts";
+import { amendment, leftBehind, openRecord } from "../../schemas/rules/left-behind.rules.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
 /**

@@ -3,7 +3,7 @@ import type { EventKind, NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { brokenAt } from "../frame/pure/audit-chain.ts";
+import { brokenAt } from "../../schemas/values/audit-chain.ts";
 import { dossierHash } from "../nominations/submit/submission.rules.ts";
 import { differing } from "./differing.rules.ts";
 

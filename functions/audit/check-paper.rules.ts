@@ -1,6 +1,6 @@
 import type { Decision } from "../../schemas/decision.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { decisionNumber } from "../nominations/number.rules.ts";
+import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
 import { differing } from "./differing.rules.ts";
 
 /** What was found in an archived PDF. */

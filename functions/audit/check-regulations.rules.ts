@@ -1,7 +1,7 @@
 import type { SeatEvent } from "../../schemas/seat-change.ts";
 import type { Check } from "../../schemas/verification.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { canonical } from "../frame/pure/audit-chain.ts";
+import { canonical } from "../../schemas/values/audit-chain.ts";
 
 /** Whether the rules entered by hand by which sessions were counted are those that two people had agreed to. */
 export const checkCountedBy = (

@@ -3,9 +3,9 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import type { SeatEvent, SeatLogEnd } from "../../schemas/seat-change.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { brokenAt } from "../frame/pure/audit-chain.ts";
-import { dayOf, inForce } from "../frame/pure/dates.ts";
-import { type HeldSeat, seatsInLog } from "../registry/seat-log.rules.ts";
+import { brokenAt } from "../../schemas/values/audit-chain.ts";
+import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import { type HeldSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
 import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
 import { differing } from "./differing.rules.ts";
 

@@ -1,4 +1,4 @@
-import { canonical } from "../frame/pure/audit-chain.ts";
+import { canonical } from "../../schemas/values/audit-chain.ts";
 
 /** A thing that stands in the record, beside what was found when it was made again. */
 type Pair = {

@@ -1,10 +1,10 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { World } from "../world.ts";
+import { StaleWrite } from "../platform/pure/errors.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
 /** The records that could be read, and a check that failed when some could not. */

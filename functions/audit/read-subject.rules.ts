@@ -1,5 +1,5 @@
 import { Id } from "../../schemas/primitives.ts";
-import { decisionNumber, readDecisionNumber } from "../nominations/number.rules.ts";
+import { decisionNumber, readDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
 
 /** What is to be verified, and how it is called in a report. */
 type Subject = { readonly called: string } & (

@@ -1,10 +1,10 @@
 import type { Head } from "../../schemas/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/steps.ts";
-import * as providers from "../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../frame/given.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { sealHeads } from "../frame/seal-heads.ts";
-import { step } from "../frame/step.ts";
+import * as providers from "../adapters/providers.ts";
+import { type DepsFrom, inject } from "../platform/inject.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { sealHeads } from "../platform/seal-heads.ts";
+import { step } from "../platform/step.ts";
 import { boxName } from "./check-checkpoints.rules.ts";
 
 const dependencies = [

@@ -1,14 +1,11 @@
 import type { Decision } from "../../schemas/decision.ts";
 import type { Session } from "../../schemas/session.ts";
 import type { Check } from "../../schemas/verification.ts";
-import { endedDecisionDigest } from "../decisions/standing.rules.ts";
-import { decisionNumber } from "../nominations/number.rules.ts";
-import {
-  endedDigest,
-  olderOpeningDigest,
-  openingDigest,
-} from "../votes/count/check-ballots.rules.ts";
-import type { World } from "../world.ts";
+import { endedDecisionDigest } from "../../schemas/rules/decision-digest.rules.ts";
+import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
+import { endedDigest, openingDigest } from "../../schemas/rules/session-digests.rules.ts";
+import { olderOpeningDigest } from "../votes/count/check-ballots.rules.ts";
+import type { World } from "../ports/deps.ts";
 import {
   checkBallotsLeft,
   checkSealed,

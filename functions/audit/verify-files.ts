@@ -1,6 +1,6 @@
 import type { Check } from "../../schemas/verification.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import type { World } from "../world.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import type { World } from "../ports/deps.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 import { differing } from "./differing.rules.ts";
 import { readable } from "./read-records.ts";

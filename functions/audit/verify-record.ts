@@ -1,10 +1,10 @@
 import type { Decision, DecisionHead } from "../../schemas/decision.ts";
 import { VerifyRecordInput, VerifyRecordOutput, type Check } from "../../schemas/verification.ts";
-import * as providers from "../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../frame/given.ts";
-import { step } from "../frame/step.ts";
-import { yearOf } from "../nominations/number.rules.ts";
-import type { World } from "../world.ts";
+import * as providers from "../adapters/providers.ts";
+import { type DepsFrom, inject } from "../platform/inject.ts";
+import { step } from "../platform/step.ts";
+import { yearOf } from "../../schemas/rules/decision-number.rules.ts";
+import type { World } from "../ports/deps.ts";
 import { readable } from "./read-records.ts";
 import { readSubject } from "./read-subject.rules.ts";
 import { verifyGone } from "./verify-checkpoints.ts";

@@ -1,7 +1,7 @@
 import { awardOf, isAwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { Pledge, Target } from "../../schemas/pledge.ts";
-import { figureText } from "../frame/pure/typed-numbers.ts";
+import { figureText } from "../platform/pure/typed-numbers.ts";
 
 /** The awards that a unit aims at, by name. */
 export const titleNames = ({ titles }: Pick<Pledge, "titles">, language: Language): string[] =>

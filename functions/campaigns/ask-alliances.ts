@@ -1,7 +1,7 @@
 import { linkPlace, type Mail } from "../../schemas/mail.ts";
 import type { CampaignYear } from "../../schemas/pledge.ts";
-import { after, dayOf, endOfDay } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { after, dayOf, endOfDay } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { type Occasion, pledgeAsked } from "./pledge.mails.ts";
 
 /** Afterwards a link still shows what was signed. */

@@ -1,9 +1,9 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry.ts";
-import { RadioGroup } from "../frame/parts/choices.tsx";
-import { type FieldError, TextField } from "../frame/parts/field.tsx";
+import { RadioGroup } from "../platform/components/choices.tsx";
+import { type FieldError, TextField } from "../platform/components/field.tsx";
 import type { CampaignForm } from "./choose-campaign.rules.ts";
-import { campaignWords } from "./choose-campaign.words.ts";
+import { campaignWords } from "./choose-campaign.messages.ts";
 
 type Props = {
   readonly language: Language;

@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry.ts";
-import { slugOf } from "../frame/pure/plain-text.ts";
+import { slugOf } from "../../schemas/values/plain-text.ts";
 
 const newCampaign = ["campaignName", "campaignFrom", "campaignUntil"] as const;
 

@@ -1,10 +1,10 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Pledge } from "../../schemas/pledge.ts";
 import type { ScoreLine } from "../../schemas/scores.ts";
-import { DataTable } from "../frame/parts/data-table.tsx";
-import { dayOf, shortDate } from "../frame/pure/dates.ts";
-import { figureText } from "../frame/pure/typed-numbers.ts";
-import { pledgeWords } from "./pledge.words.ts";
+import { DataTable } from "../platform/components/data-table.tsx";
+import { dayOf, shortDate } from "../../schemas/values/dates.ts";
+import { figureText } from "../platform/pure/typed-numbers.ts";
+import { pledgeWords } from "./pledge.messages.ts";
 import { reachedTargets } from "./targets.rules.ts";
 
 type Props = {

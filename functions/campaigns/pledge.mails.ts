@@ -1,8 +1,8 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { CampaignYear } from "../../schemas/pledge.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { type Block, letter } from "../frame/mails/letter.ts";
-import { longDate, shortDate } from "../frame/pure/dates.ts";
+import { type Block, letter } from "../platform/mails/letter.ts";
+import { longDate, shortDate } from "../../schemas/values/dates.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

@@ -1,8 +1,8 @@
 import { awardOf, type AwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Pledge, YearOfCampaign } from "../../schemas/pledge.ts";
 import type { Organisation, Season } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { type NotPledged, registration, yearToPledge } from "./pledge.rules.ts";
 
 type Unit = Pick<Organisation, "id" | "predecessors">;

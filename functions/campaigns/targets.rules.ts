@@ -1,6 +1,6 @@
 import type { Target } from "../../schemas/pledge.ts";
 import type { ScoreLine } from "../../schemas/scores.ts";
-import { fieldForUnit, parseNumber } from "../frame/pure/typed-numbers.ts";
+import { fieldForUnit, parseNumber } from "../platform/pure/typed-numbers.ts";
 
 /** A target with what was reached of it, as far as the unit has said. */
 type ReachedTarget = Target & {

@@ -2,8 +2,9 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { Decision } from "../../schemas/decision.ts";
 import { linkPlace, type Mail } from "../../schemas/mail.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { after, dayOf } from "../frame/pure/dates.ts";
-import type { SeatHolder, World } from "../world.ts";
+import { after, dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatHolder } from "../ports/registry.ts";
 import { signAsked } from "./decision.mails.ts";
 import { nobodyMaySign } from "./own-awardees.mails.ts";
 import { ownAwardees } from "./own-awardees.ts";

@@ -1,10 +1,10 @@
 import type { Decision, IssuedPaper } from "../../schemas/decision.ts";
 import type { PaperMode } from "../../schemas/papers/paper.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { NotFound } from "../frame/pure/errors.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { NotFound } from "../platform/pure/errors.ts";
 import type { CouncilResult } from "../nominations/letter/bases.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 import { decisionPaper } from "./decision-paper.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 

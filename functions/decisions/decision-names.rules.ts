@@ -1,14 +1,13 @@
 import { awardOf } from "../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../schemas/catalogue/signing-forms.ts";
 import type { Amendment, Cancellation, Decision } from "../../schemas/decision.ts";
-import type { Language, LocalDate } from "../../schemas/primitives.ts";
+import type { Language } from "../../schemas/primitives.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";
-import { dayInWords, shortDate } from "../frame/pure/dates.ts";
+import { dayInWords } from "../../schemas/values/dates.ts";
 import { counted, subjectOf } from "../nominations/letter/grant.rules.ts";
-import { decisionNumber } from "../nominations/number.rules.ts";
-import { oneDecisionWords } from "./follow/decision.words.ts";
-
-type Numbered = { readonly number: number; readonly date: LocalDate };
+import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
+import { oneDecisionWords } from "./follow/decision.messages.ts";
+import { type Numbered } from "../../schemas/rules/decision-citation.rules.ts";
 
 /** `Quyết định số 05/QĐ-LMHTXVN ngày 08 tháng 5 năm 2019 của Chủ tịch …`, as papers name another. */
 export const citedInFull = (
@@ -18,10 +17,6 @@ export const citedInFull = (
   const { decidedBy } = signingBodies[awardOf(award).signedFor];
   return `Quyết định số ${decisionNumber(number)} ${dayInWords(date)} của ${decidedBy}`;
 };
-
-/** `05/QĐ-LMHTXVN, ngày 08/05/2019`, as pages, mails and the registry name it. */
-export const citedShort = ({ number, date }: Numbered): string =>
-  `${decisionNumber(number)}, ngày ${shortDate(date)}`;
 
 /** What any decision is about, as it stands under its name: it grants, or does something to another. */
 export const decisionSubject = (decision: Decision, season: SeasonKind): string =>

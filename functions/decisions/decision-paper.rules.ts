@@ -17,7 +17,7 @@ import {
   subjectOf,
 } from "../nominations/letter/grant.rules.ts";
 import { basesFor, type CouncilResult } from "../nominations/letter/bases.rules.ts";
-import { decisionCode, verifyPath, yearOf } from "../nominations/number.rules.ts";
+import { decisionCode, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
 import { amendingParts } from "./amending-paper.rules.ts";
 import { awardeeLines } from "./awardee-lines.rules.ts";
 import { signedRecord } from "./signed-record.rules.ts";

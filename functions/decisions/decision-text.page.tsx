@@ -1,5 +1,5 @@
 import type { DecisionPaper, PaperAwardee } from "../../schemas/papers/paper.ts";
-import { paperWords } from "../frame/words/paper.words.ts";
+import { paperWords } from "../platform/messages/paper.messages.ts";
 
 /** The words of a decision from top to bottom, as they will stand on paper; always Vietnamese. */
 export const DecisionText = ({ paper }: { readonly paper: DecisionPaper }) => (

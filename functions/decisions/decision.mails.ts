@@ -2,13 +2,14 @@ import { awardOf } from "../../schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { type Block, letter } from "../frame/mails/letter.ts";
-import { dayOf, longDate, shortDate } from "../frame/pure/dates.ts";
+import { type Block, letter } from "../platform/mails/letter.ts";
+import { dayOf, longDate, shortDate } from "../../schemas/values/dates.ts";
 import { counted } from "../nominations/letter/grant.rules.ts";
 import type { NominationMailFacts } from "../nominations/nomination.mails.ts";
-import { decisionNumber, verifyPath, yearOf } from "../nominations/number.rules.ts";
-import { citedShort, nameOfDecision } from "./decision-names.rules.ts";
-import type { NumberedDecision } from "./standing.rules.ts";
+import { decisionNumber, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
+import { citedShort } from "../../schemas/rules/decision-citation.rules.ts";
+import { nameOfDecision } from "./decision-names.rules.ts";
+import type { NumberedDecision } from "../../schemas/rules/issued-award.rules.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

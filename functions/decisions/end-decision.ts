@@ -1,9 +1,9 @@
 import type { Cancellation, Decision } from "../../schemas/decision.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import { reportResumeFailure } from "../frame/report-failure.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { World } from "../world.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import { reportResumeFailure } from "../platform/report-failure.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
 
 /** `signed`: somebody was faster, and what is signed is issued. */
 type Cancelled = "cancelled" | "already" | "signed";

@@ -1,10 +1,10 @@
 import type { Decision } from "../../schemas/decision.ts";
 import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { Forbidden, NotFound } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { deskSeat } from "../frame/pure/permissions.ts";
-import type { World } from "../world.ts";
+import { Forbidden, NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { deskSeat } from "../platform/pure/permissions.ts";
+import type { World } from "../ports/deps.ts";
 
 /** A decision for the desk, by the id of an address; anybody else is refused, found or not. */
 export const findDecision =

@@ -2,11 +2,11 @@ import type { Awardee, Decision } from "../../schemas/decision.ts";
 import type { NewEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import { canonical } from "../frame/pure/audit-chain.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
+import { canonical } from "../../schemas/values/audit-chain.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /** What a decision means for a nomination; its facts name the decision. */
 type DecisionNote = Pick<NewEvent, "kind" | "actor" | "facts">;

@@ -2,11 +2,11 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { Awardee, Decision } from "../../schemas/decision.ts";
 import type { Actor } from "../../schemas/event.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { maybeOnePerson } from "../frame/pure/same-person.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { maybeOnePerson } from "../platform/pure/same-person.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { isNominee } from "../nominations/review/recusal.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /**
  * Those on a decision's list whom somebody may not honour by the own signature: the person, and whoever

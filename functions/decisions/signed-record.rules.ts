@@ -1,6 +1,6 @@
 import type { Amended, Decision, IssuedPaper, SignedRecord } from "../../schemas/decision.ts";
 import type { PaperAwardee } from "../../schemas/papers/paper.ts";
-import { canonical } from "../frame/pure/audit-chain.ts";
+import { canonical } from "../../schemas/values/audit-chain.ts";
 import { awardeeLines } from "./awardee-lines.rules.ts";
 
 /** What is signed with a decision of its record, beside its printed lines; nothing before the approval. */

@@ -1,11 +1,5 @@
 import { type Amended, type Amendment, type Awardee, Decision } from "../../schemas/decision.ts";
-import type { PastAward } from "../../schemas/registry.ts";
-import { digestWithout } from "../frame/pure/audit-chain.ts";
-import { decisionNumber } from "../nominations/number.rules.ts";
-import { citedShort } from "./decision-names.rules.ts";
-
-/** A decision whose number and date were given. */
-export type NumberedDecision = Decision & { readonly number: number; readonly date: string };
+import { type NumberedDecision } from "../../schemas/rules/issued-award.rules.ts";
 
 /** What an issued decision is worth today, after the decisions that amended or revoked it. */
 export type Standing = "in-force" | "amended" | "partly-revoked" | "revoked";
@@ -62,36 +56,3 @@ export const whyNotAmend = (decision: Decision): Unamendable | undefined => {
   if (stillHonoured(decision).length === 0) return "revoked";
   return decision.pending === undefined ? undefined : "pending";
 };
-
-/** An award as the registry remembers it: under the name of its day, with what became of it since. */
-export const pastAwardOf = (
-  { number, date, award, year, amendedBy = [] }: NumberedDecision,
-  { nominationId, nominee }: Awardee,
-): PastAward => {
-  const own = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
-  const revoked = own.find(({ act }) => act === "revoke");
-  const renamed = own
-    .flatMap(({ changes }) => changes)
-    .findLast((change) => change.nominationId === nominationId && change.part === "name");
-  return {
-    organisationId: nominee.organisationId,
-    award,
-    nominee: nominee.name,
-    year,
-    citation: `${decisionNumber(number)}, ${date}`,
-    ...(renamed && { correctedTo: renamed.to }),
-    ...(revoked && { revokedBy: citedShort(revoked) }),
-  };
-};
-
-/** What later decisions do to one, which theirs prove, and what only keeps it going. */
-const notItsOwn = ["amendedBy", "pending", "version", "taskToken", "resumed", "runs"] as const;
-
-/** One digest over all that a decision says, once it was published or cancelled; nothing before. */
-export const endedDecisionDigest = (
-  decision: Decision,
-  sha256: (text: string) => string,
-): string | undefined =>
-  decision.state === "published" || decision.state === "cancelled"
-    ? digestWithout(Decision.parse(decision), notItsOwn, sha256)
-    : undefined;

@@ -1,9 +1,10 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import { linkPlace, type Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
-import { after, dayOf } from "../frame/pure/dates.ts";
-import { maybeOnePerson } from "../frame/pure/same-person.ts";
-import type { SeatHolder, World } from "../world.ts";
+import { after, dayOf } from "../../schemas/values/dates.ts";
+import { maybeOnePerson } from "../platform/pure/same-person.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatHolder } from "../ports/registry.ts";
 import { unitAsked } from "./joining.mails.ts";
 
 type Knowing = Pick<World, "clock" | "registry">;

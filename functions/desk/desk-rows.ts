@@ -2,13 +2,14 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { unreachedBy } from "../frame/mails/unreached.rules.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { workingDaysBetween } from "../frame/pure/working-days.ts";
+import { unreachedBy } from "../platform/mails/unreached.rules.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { workingDaysBetween } from "../../schemas/values/working-days.ts";
 import { mayReassign } from "../nominations/follow/desk-acts.rules.ts";
 import { waitsForDraft } from "../nominations/waiting/waiting.rules.ts";
-import type { MailsInVain, World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
+import type { MailsInVain } from "../ports/mail.ts";
 import { isOverdue } from "./board/desk-filter.rules.ts";
 import { nobodyMayReview, seatKey, type DeskRow } from "./desk.rules.ts";
 

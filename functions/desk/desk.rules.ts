@@ -2,8 +2,8 @@ import { stageOf } from "../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import type { Stall, StageRecord } from "../../schemas/stage.ts";
-import type { Unreached } from "../frame/mails/unreached.rules.ts";
-import { sameSitePath } from "../frame/pure/same-site-path.ts";
+import type { Unreached } from "../platform/mails/unreached.rules.ts";
+import { sameSitePath } from "../platform/pure/same-site-path.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 import { isVotedOn, type Voting } from "../nominations/waiting/waiting.rules.ts";
 

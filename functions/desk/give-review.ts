@@ -3,11 +3,12 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { actorIn } from "../frame/pure/permissions.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { actorIn } from "../platform/pure/permissions.ts";
 import { recusals, recusedAt } from "../nominations/recusals.ts";
 import { tellHolders, type Telling } from "../nominations/tell-today.ts";
-import type { SeatHolder, World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatHolder } from "../ports/registry.ts";
 import { seatKey } from "./desk.rules.ts";
 import { reassigned, type SeatChoice } from "./reassign/reassign.rules.ts";
 

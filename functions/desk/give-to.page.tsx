@@ -1,6 +1,6 @@
 import type { Language } from "../../schemas/primitives.ts";
-import { SelectField, TextField } from "../frame/parts/field.tsx";
-import { giveToWords } from "./give-to.words.ts";
+import { SelectField, TextField } from "../platform/components/field.tsx";
+import { giveToWords } from "./give-to.messages.ts";
 import { longestGiveReason, type SeatChoice } from "./reassign/reassign.rules.ts";
 
 type Props = {

@@ -1,9 +1,9 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { after } from "../frame/pure/dates.ts";
+import { after } from "../../schemas/values/dates.ts";
 import { resumeAnswered } from "../nominations/answer-stage.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /** What was done to bring a nomination and its workflow together. */
 export type Healed = "resumed" | "started" | "restarted" | "sound";

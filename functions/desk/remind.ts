@@ -3,16 +3,16 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
 import type { SessionHead } from "../../schemas/session.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { actorIn } from "../frame/pure/permissions.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { StaleWrite } from "../platform/pure/errors.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { actorIn } from "../platform/pure/permissions.ts";
 import { askingAgain } from "../nominations/ask/ask-again.ts";
 import { urged, urgedIds } from "../nominations/daily.mails.ts";
 import { recusedAt } from "../nominations/recusals.ts";
 import { askingForReviewer, mayAnswer } from "../nominations/tell-people.ts";
 import type { Waiting } from "../nominations/waiting/waiting.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 import { mayRemind } from "./desk.rules.ts";
 
 type Reminding = Pick<

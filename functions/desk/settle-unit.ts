@@ -1,9 +1,9 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { dayBefore, dayOf } from "../frame/pure/dates.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
+import { dayBefore, dayOf } from "../../schemas/values/dates.ts";
+import { StaleWrite } from "../platform/pure/errors.ts";
 import type { Changed } from "../nominations/editing.rules.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /**
  * What follows when a cooperative that asked was confirmed: what was drafted meanwhile goes to the unit that it

@@ -2,11 +2,11 @@ import type { EventKind, NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import { type Stall, type StageRecord, UndecidedWhy } from "../../schemas/stage.ts";
-import type { Unreached } from "../frame/mails/unreached.rules.ts";
-import { after } from "../frame/pure/dates.ts";
-import { workingDaysBetween } from "../frame/pure/working-days.ts";
+import type { Unreached } from "../platform/mails/unreached.rules.ts";
+import { after } from "../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../schemas/values/working-days.ts";
 import { unansweredIn } from "../nominations/ask/offices.rules.ts";
-import { lacksCluster } from "../alliances/cluster.rules.ts";
+import { lacksCluster } from "../../schemas/rules/cluster.rules.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 import type { DeskRow } from "./desk.rules.ts";
 

@@ -1,6 +1,6 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Waiting } from "../../schemas/stage.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 
 /** Names what waits together. */

@@ -6,11 +6,11 @@ import {
   newerFormatMessage,
   pendingMigrations,
 } from "../../schemas/data-format.ts";
-import * as providers from "../adapters/real-world.ts";
-import { deploymentStep } from "../frame/deployment-step.ts";
-import { type DepsFrom, inject } from "../frame/given.ts";
-import { IllegalMove } from "../frame/pure/errors.ts";
-import { step } from "../frame/step.ts";
+import * as providers from "../adapters/providers.ts";
+import { deploymentStep } from "../platform/deployment-step.ts";
+import { type DepsFrom, inject } from "../platform/inject.ts";
+import { IllegalMove } from "../platform/pure/errors.ts";
+import { step } from "../platform/step.ts";
 
 const dependencies = [providers.dataFormat];
 

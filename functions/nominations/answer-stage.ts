@@ -2,10 +2,12 @@ import type { Actor, NewEvent } from "../../schemas/event.ts";
 import type { Nomination, StageOutcome } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import { reportResumeFailure } from "../frame/report-failure.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { NominationChange, Resumed, World } from "../world.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import { reportResumeFailure } from "../platform/report-failure.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
+import type { NominationChange } from "../ports/nominations.ts";
+import type { Resumed } from "../ports/workflows.ts";
 
 /** One answer to one stage, and what it changes besides. */
 type StageAnswer = {

@@ -1,9 +1,9 @@
 import type { DossierFile } from "../../schemas/dossier.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { World } from "../world.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
 import { type Changed, mayEdit } from "./editing.rules.ts";
 
 type Change = Changed & { readonly files?: readonly DossierFile[] };

@@ -1,8 +1,8 @@
 import { linkPlace, type Mail, type MailRecord } from "../../schemas/mail.ts";
 import type { Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { type Block, letter, withOthers } from "../frame/mails/letter.ts";
-import { after, dayOf, shortDate } from "../frame/pure/dates.ts";
+import { type Block, letter, withOthers } from "../platform/mails/letter.ts";
+import { after, dayOf, shortDate } from "../../schemas/values/dates.ts";
 import { awardName, paragraph } from "./nomination.mails.ts";
 import {
   dueOf,

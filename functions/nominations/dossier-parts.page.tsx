@@ -1,12 +1,12 @@
 import { slots } from "../../schemas/catalogue/slots.ts";
 import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import { FileList, FileRow } from "../frame/parts/file-list.tsx";
-import { Notice } from "../frame/parts/notice.tsx";
-import { kitWords } from "../frame/words/kit.words.ts";
-import { describeWords, doubtSentence } from "./describe/describe.words.ts";
+import { FileList, FileRow } from "../platform/components/file-list.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { kitWords } from "../platform/messages/kit.messages.ts";
+import { describeWords, doubtSentence } from "./describe/describe.messages.ts";
 import type { Doubt } from "./describe/doubts.rules.ts";
-import { waitingWords } from "./waiting/waiting.words.ts";
+import { waitingWords } from "./waiting/waiting.messages.ts";
 
 /** What a return asks for at this place; nothing when it asks for nothing here. */
 export const ReturnedFor = ({

@@ -1,11 +1,11 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { mayRead, ownerSeat, writerSeat } from "../frame/pure/permissions.ts";
-import type { World } from "../world.ts";
-import { lineOf } from "./past-awards.rules.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { mayRead, ownerSeat, writerSeat } from "../platform/pure/permissions.ts";
+import type { World } from "../ports/deps.ts";
+import { lineOf } from "../../schemas/rules/award-history.rules.ts";
 
 /**
  * A nomination that the viewer may read; for everybody else there is none. A closed one stays with its

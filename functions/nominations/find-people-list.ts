@@ -1,10 +1,10 @@
 import type { PeopleList } from "../../schemas/people-list.ts";
 import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { seatOf } from "../frame/pure/permissions.ts";
-import type { World } from "../world.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { seatOf } from "../platform/pure/permissions.ts";
+import type { World } from "../ports/deps.ts";
 
 /** A list of people that the viewer's organisation nominates, with the seat by which; for others there is none. */
 export const findPeopleList =

@@ -1,14 +1,9 @@
 import type { Link } from "../../schemas/link.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import {
-  type FollowedLink,
-  followLink,
-  type LinkWorld,
-  replaced,
-} from "../frame/links/follow-link.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import type { World } from "../world.ts";
+import { type FollowedLink, followLink, type LinkWorld, replaced } from "../auth/follow-link.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { World } from "../ports/deps.ts";
 import { isSingleDossierLink, readPlace, reviewPathOfLink } from "./waiting/waiting.rules.ts";
 import { reviewingSeats } from "./waits-for.ts";
 

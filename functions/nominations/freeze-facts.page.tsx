@@ -1,8 +1,8 @@
 import type { Freeze } from "../../schemas/freeze.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import { SummaryList } from "../frame/parts/summary-list.tsx";
-import { dateAndTime, shortDate } from "../frame/pure/dates.ts";
-import { freezeWords } from "./freeze.words.ts";
+import { SummaryList } from "../platform/components/summary-list.tsx";
+import { dateAndTime, shortDate } from "../../schemas/values/dates.ts";
+import { freezeWords } from "./freeze.messages.ts";
 
 type Props = { readonly language: Language; readonly frozen: Freeze; readonly by: string };
 

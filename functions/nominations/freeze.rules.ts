@@ -3,8 +3,8 @@ import type { Freeze } from "../../schemas/freeze.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { after } from "../frame/pure/dates.ts";
-import { lateDue } from "../frame/pure/working-days.ts";
+import { after } from "../../schemas/values/dates.ts";
+import { lateDue } from "../../schemas/values/working-days.ts";
 
 /** The desk's mark on a nomination that is not to be gone on with; nothing for one that has ended. */
 export const freezeOf = ({

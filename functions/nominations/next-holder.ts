@@ -3,10 +3,10 @@ import { stageOf, type StageName } from "../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { dueAfter } from "../frame/pure/working-days.ts";
-import type { World } from "../world.ts";
-import { clusterSeat } from "../alliances/cluster.rules.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { dueAfter } from "../../schemas/values/working-days.ts";
+import type { World } from "../ports/deps.ts";
+import { clusterSeat } from "../../schemas/rules/cluster.rules.ts";
 
 /** With whom a nomination is, and until when; before a cluster's vote, which cluster. */
 type Holding = {

@@ -1,8 +1,8 @@
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Begun } from "../../schemas/nomination.ts";
 import type { Season } from "../../schemas/registry.ts";
-import { dayBefore } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayBefore } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { isForMerit } from "./start/eligibility.rules.ts";
 
 /** What an organisation nominates in a season, as far as it has not ended in vain. */

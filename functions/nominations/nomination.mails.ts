@@ -5,8 +5,8 @@ import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { letter, type Block } from "../frame/mails/letter.ts";
-import { dayOf, longDate, shortDate } from "../frame/pure/dates.ts";
+import { letter, type Block } from "../platform/mails/letter.ts";
+import { dayOf, longDate, shortDate } from "../../schemas/values/dates.ts";
 
 /** What every mail about a nomination is made from. */
 export type NominationMailFacts = {

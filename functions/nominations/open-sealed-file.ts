@@ -1,7 +1,7 @@
 import type { AcceptedFile, DossierVersion } from "../../schemas/dossier.ts";
-import { Altered, NotFound } from "../frame/pure/errors.ts";
-import { type Reply, seeOther } from "../frame/reply.ts";
-import type { World } from "../world.ts";
+import { Altered, NotFound } from "../platform/pure/errors.ts";
+import { type Reply, seeOther } from "../platform/reply.ts";
+import type { World } from "../ports/deps.ts";
 import { dossierHash } from "./submit/submission.rules.ts";
 
 /** Leads to a file of a submitted dossier, as long as all its files are those that were sealed. */

@@ -1,8 +1,13 @@
 import type { Organisation, PastAward } from "../../schemas/registry.ts";
 import type { Candidate, EarlierAwards } from "../../schemas/session.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import type { World } from "../world.ts";
-import { awardHistory, lineOf, namesOf, standing } from "./past-awards.rules.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import type { World } from "../ports/deps.ts";
+import {
+  awardHistory,
+  lineOf,
+  namesOf,
+  standing,
+} from "../../schemas/rules/award-history.rules.ts";
 
 type Nominee = Pick<Candidate, "nominationId" | "kind" | "name" | "organisationId">;
 

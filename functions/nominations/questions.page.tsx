@@ -1,12 +1,12 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import { dateAndTime, dayOf, shortDate } from "../frame/pure/dates.ts";
+import { dateAndTime, dayOf, shortDate } from "../../schemas/values/dates.ts";
 import type { Consulted } from "./ask/offices.rules.ts";
-import { officeWords } from "./ask/offices.words.ts";
+import { officeWords } from "./ask/offices.messages.ts";
 import type { Question } from "./ask/questions.rules.ts";
-import { questionWords } from "./ask/questions.words.ts";
+import { questionWords } from "./ask/questions.messages.ts";
 import type { AnsweredObjection } from "./objections/objections.rules.ts";
-import { objectionWords } from "./objections/objections.words.ts";
+import { objectionWords } from "./objections/objections.messages.ts";
 
 type Props = { readonly language: Language; readonly questions: readonly Question[] };
 

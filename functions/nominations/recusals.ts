@@ -1,8 +1,8 @@
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { bodiesConcerned, isRecused } from "./review/recusal.rules.ts";
 
 /** Reads once what ties people to a nomination; the answer says of anybody whether the tie forbids to judge it. */

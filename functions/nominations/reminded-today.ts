@@ -1,5 +1,5 @@
 import type { MailRecord } from "../../schemas/mail.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /** The reminders that an address names. No other mails: of some, nobody is told who got them. */
 export const remindedToday =

@@ -1,8 +1,8 @@
 import type { MailRecord } from "../../schemas/mail.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import { Notice } from "../frame/parts/notice.tsx";
-import { dateAndTime } from "../frame/pure/dates.ts";
-import { remindedWords } from "./reminded.words.ts";
+import { Notice } from "../platform/components/notice.tsx";
+import { dateAndTime } from "../../schemas/values/dates.ts";
+import { remindedWords } from "./reminded.messages.ts";
 
 type Props = { readonly language: Language; readonly mails: readonly MailRecord[] };
 

@@ -4,9 +4,9 @@ import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Scale } from "../../schemas/scale.ts";
 import type { ScoreSheet } from "../../schemas/scores.ts";
-import { dueAfter } from "../frame/pure/working-days.ts";
-import type { World } from "../world.ts";
-import { clusterSeat } from "../alliances/cluster.rules.ts";
+import { dueAfter } from "../../schemas/values/working-days.ts";
+import type { World } from "../ports/deps.ts";
+import { clusterSeat } from "../../schemas/rules/cluster.rules.ts";
 import { checkerOf, totalOf } from "./scores/scores.rules.ts";
 
 /** By what a nomination is scored; undefined where its cluster has no scale, or its award asks for no scores. */

@@ -2,11 +2,11 @@ import type { Child } from "hono/jsx";
 import type { Language } from "../../schemas/primitives.ts";
 import type { Criterion } from "../../schemas/scale.ts";
 import type { GivenPoints, ScoreLine, ScoreSheet } from "../../schemas/scores.ts";
-import { DataTable } from "../frame/parts/data-table.tsx";
-import { type FieldError, TextArea, TextField } from "../frame/parts/field.tsx";
-import { dayOf, shortDate } from "../frame/pure/dates.ts";
+import { DataTable } from "../platform/components/data-table.tsx";
+import { type FieldError, TextArea, TextField } from "../platform/components/field.tsx";
+import { dayOf, shortDate } from "../../schemas/values/dates.ts";
 import { type Column, explainedFrom, totalOf } from "./scores/scores.rules.ts";
-import { scoreWords } from "./scores/scores.words.ts";
+import { scoreWords } from "./scores/scores.messages.ts";
 
 type CriterionProps = {
   readonly language: Language;

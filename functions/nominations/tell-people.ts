@@ -3,8 +3,8 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import {
   nobodyMayReview,
   nobodyReviews,

@@ -1,10 +1,10 @@
 import type { MailRecord } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import { after, dayOf } from "../frame/pure/dates.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { isWorkingHour } from "../frame/pure/working-days.ts";
-import type { World } from "../world.ts";
+import { after, dayOf } from "../../schemas/values/dates.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { isWorkingHour } from "../../schemas/values/working-days.ts";
+import type { World } from "../ports/deps.ts";
 import { dailyId, ofToday } from "./daily.mails.ts";
 import { newsIn, openAmong } from "./waiting/waiting.rules.ts";
 import { errandsOf, waitsFor } from "./waits-for.ts";

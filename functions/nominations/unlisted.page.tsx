@@ -1,9 +1,9 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { Notice } from "../frame/parts/notice.tsx";
-import { dayOf, shortDate } from "../frame/pure/dates.ts";
-import { isListed } from "../frame/pure/listed.ts";
-import { unlistedWords } from "./unlisted.words.ts";
+import { Notice } from "../platform/components/notice.tsx";
+import { dayOf, shortDate } from "../../schemas/values/dates.ts";
+import { isListed } from "../platform/pure/listed.ts";
+import { unlistedWords } from "./unlisted.messages.ts";
 
 type Props = { readonly language: Language; readonly unit: Organisation };
 

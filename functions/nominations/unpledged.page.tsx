@@ -1,8 +1,8 @@
 import type { Language } from "../../schemas/primitives.ts";
-import { ButtonLink } from "../frame/parts/button.tsx";
-import { Notice } from "../frame/parts/notice.tsx";
+import { ButtonLink } from "../platform/components/button.tsx";
+import { Notice } from "../platform/components/notice.tsx";
 import type { Obstacle } from "./start/eligibility.rules.ts";
-import { obstacleSentence, startWords } from "./start/start.words.ts";
+import { obstacleSentence, startWords } from "./start/start.messages.ts";
 
 type Props = {
   readonly language: Language;

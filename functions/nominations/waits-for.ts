@@ -2,10 +2,10 @@ import { consultRules } from "../../schemas/catalogue/consult-rules.ts";
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { PersonRole, RoleName, Season } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { dueAfter } from "../frame/pure/working-days.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { dueAfter } from "../../schemas/values/working-days.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import type { World } from "../ports/deps.ts";
 import { errandWords } from "./daily.mails.ts";
 import { isFrozen } from "./freeze.rules.ts";
 import {

@@ -1,8 +1,8 @@
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import type { Telling } from "../nominations/tell-today.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 import { passWorkOn } from "./pass-work-on.ts";
 
 /** What it takes to ask somebody about what waits. */

@@ -1,8 +1,9 @@
 import type { Person } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import type { Telling } from "../nominations/tell-today.ts";
 import { inviteAtNewAddress } from "../votes/invite-at-new-address.ts";
-import type { SeatWord, World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatWord } from "../ports/seat-log.ts";
 import { passWorkOn } from "./pass-work-on.ts";
 import { recordCorrected } from "./people.mails.ts";
 

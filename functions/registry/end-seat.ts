@@ -1,8 +1,10 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayBefore, dayOf } from "../frame/pure/dates.ts";
-import type { Precondition, SeatHolder, World } from "../world.ts";
+import { dayBefore, dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatHolder } from "../ports/registry.ts";
+import type { Precondition } from "../ports/seat-log.ts";
 import { seatEnded } from "./ending.mails.ts";
 
 type Ending = {

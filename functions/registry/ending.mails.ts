@@ -1,10 +1,10 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import type { Block } from "../frame/mails/letter.ts";
-import { dateAndTime, longDate, shortDate } from "../frame/pure/dates.ts";
+import type { Block } from "../platform/mails/letter.ts";
+import { dateAndTime, longDate, shortDate } from "../../schemas/values/dates.ts";
 import { type ProposalFacts, roleMail } from "./seat-changes.mails.ts";
-import { registryWords } from "./show/registry.words.ts";
+import { registryWords } from "./show/registry.messages.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

@@ -1,9 +1,10 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { Person, RoleName } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import type { Precondition, World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { World } from "../ports/deps.ts";
+import type { Precondition } from "../ports/seat-log.ts";
 import { rolesGiven } from "./people.mails.ts";
 
 /** Roles at one organisation that nobody leaves for it: who gets them, and by whose word. */

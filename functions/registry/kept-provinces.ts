@@ -1,11 +1,11 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../frame/pure/dates.ts";
-import { Forbidden, NotFound } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { isListed } from "../frame/pure/listed.ts";
-import { actorIn, deskSeat, seatOf } from "../frame/pure/permissions.ts";
-import type { World } from "../world.ts";
+import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import { Forbidden, NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { isListed } from "../platform/pure/listed.ts";
+import { actorIn, deskSeat, seatOf } from "../platform/pure/permissions.ts";
+import type { World } from "../ports/deps.ts";
 
 /**
  * The provinces whose cooperatives and officers somebody keeps: all for the desk and administrators, the

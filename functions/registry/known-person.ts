@@ -1,5 +1,5 @@
 import type { Person } from "../../schemas/registry.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /**
  * Somebody known by the address, or a new person whose id follows from it: a repeat makes no twin. Whoever has

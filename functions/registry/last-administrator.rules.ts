@@ -1,6 +1,6 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { inForce } from "../frame/pure/dates.ts";
+import { inForce } from "../../schemas/values/dates.ts";
 
 /** An administrator's last day. */
 export type Ending = { readonly personId: string; readonly until: LocalDate };

@@ -1,9 +1,9 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import type { Block } from "../frame/mails/letter.ts";
-import { dateAndTime, shortDate } from "../frame/pure/dates.ts";
-import { mergerLine } from "./merger.rules.ts";
+import type { Block } from "../platform/mails/letter.ts";
+import { dateAndTime, shortDate } from "../../schemas/values/dates.ts";
+import { mergerLine } from "../../schemas/rules/merger.rules.ts";
 import { roleMail } from "./seat-changes.mails.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */

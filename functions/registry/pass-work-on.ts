@@ -4,11 +4,11 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import { askingSigner, signingSeat } from "../decisions/ask-signer.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
 import { recusedAt } from "../nominations/recusals.ts";
 import { askingForReviewer } from "../nominations/tell-people.ts";
 import { tellNow, type Telling } from "../nominations/tell-today.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 
 /** How many nominations and decisions wait for the next person, as far as they were looked at. */
 export type PassedOn = { readonly asked: number; readonly left: number };

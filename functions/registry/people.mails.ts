@@ -1,9 +1,9 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
-import type { Block } from "../frame/mails/letter.ts";
-import { longDate } from "../frame/pure/dates.ts";
+import type { Block } from "../platform/mails/letter.ts";
+import { longDate } from "../../schemas/values/dates.ts";
 import { roleMail } from "./seat-changes.mails.ts";
-import { registryWords } from "./show/registry.words.ts";
+import { registryWords } from "./show/registry.messages.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

@@ -1,6 +1,6 @@
 import type { Organisation, Person } from "../../schemas/registry.ts";
 import type { SeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
-import { isGuarded } from "./seat-log.rules.ts";
+import { isGuarded } from "../../schemas/rules/seat-log.rules.ts";
 
 type LogEntry = Pick<SeatEvent, "at" | "facts" | "kind">;
 

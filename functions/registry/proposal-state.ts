@@ -1,10 +1,10 @@
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { leavesNoAdministrator } from "./last-administrator.rules.ts";
-import { isToCome } from "./merger.rules.ts";
+import { isToCome } from "../../schemas/rules/merger.rules.ts";
 import { hasChanged, isEntryOf } from "./proposal-binding.rules.ts";
-import { standsAgainst } from "./regulate/regulation.rules.ts";
+import { standsAgainst } from "../../schemas/rules/regulation-conflicts.rules.ts";
 import type { ProposalState } from "./second-word.rules.ts";
 
 type Deps = Pick<World, "clock" | "registry" | "seatChanges">;

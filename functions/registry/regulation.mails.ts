@@ -1,8 +1,8 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import type { Block } from "../frame/mails/letter.ts";
-import { dateAndTime, shortDate } from "../frame/pure/dates.ts";
+import type { Block } from "../platform/mails/letter.ts";
+import { dateAndTime, shortDate } from "../../schemas/values/dates.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
 import { roleMail } from "./seat-changes.mails.ts";
 

@@ -2,14 +2,14 @@ import type { Child } from "hono/jsx";
 import type { Language } from "../../schemas/primitives.ts";
 import type { CandidateResult } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { DataTable } from "../frame/parts/data-table.tsx";
-import { SummaryList } from "../frame/parts/summary-list.tsx";
-import { dayOf, shortDate } from "../frame/pure/dates.ts";
+import { DataTable } from "../platform/components/data-table.tsx";
+import { SummaryList } from "../platform/components/summary-list.tsx";
+import { dayOf, shortDate } from "../../schemas/values/dates.ts";
 import { awardTitle } from "../nominations/past-awards.rules.ts";
 import { resultSentence } from "../votes/results.rules.ts";
-import { voteWords } from "../votes/votes.words.ts";
+import { voteWords } from "../votes/votes.messages.ts";
 import type { Difference, Rehearsal } from "./rehearsal.rules.ts";
-import { regulateWords } from "./regulate/regulate.words.ts";
+import { regulateWords } from "./regulate/regulate.messages.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
 
 type FactsProps = {

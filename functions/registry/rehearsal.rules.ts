@@ -1,12 +1,12 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { CandidateResult, Session, SessionResult } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { dayOf } from "../frame/pure/dates.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
 import { applyRegulation, sessionRule } from "../votes/applicable-rule.rules.ts";
 import { tally } from "../votes/count/tally.rules.ts";
 import { placesLeft } from "../votes/open/places.rules.ts";
 import { finalResults, lastTie } from "../votes/results.rules.ts";
-import { candidatesOf, hasPlaces, withPlaceKinds } from "../votes/rounds.rules.ts";
+import { candidatesOf, hasPlaces, withPlaceKinds } from "../../schemas/rules/rounds.rules.ts";
 import { asCounted } from "../votes/seats.rules.ts";
 import { publishedResults, type PublishedResult } from "../votes/secrecy.rules.ts";
 

@@ -1,9 +1,9 @@
 import type { SessionHead } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import { appliesTo } from "../votes/applicable-rule.rules.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { appliesTo } from "../../schemas/rules/regulation-scope.rules.ts";
+import type { World } from "../ports/deps.ts";
 import { differencesIn, type Rehearsal } from "./rehearsal.rules.ts";
 
 /** Sessions that are read for one page. */

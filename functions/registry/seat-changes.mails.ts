@@ -1,9 +1,9 @@
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { type Block, letter } from "../frame/mails/letter.ts";
-import { dateAndTime, longDate, shortDate } from "../frame/pure/dates.ts";
-import { registryWords } from "./show/registry.words.ts";
+import { type Block, letter } from "../platform/mails/letter.ts";
+import { dateAndTime, longDate, shortDate } from "../../schemas/values/dates.ts";
+import { registryWords } from "./show/registry.messages.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

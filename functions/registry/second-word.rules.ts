@@ -1,5 +1,5 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
-import { maybeOnePerson } from "../frame/pure/same-person.ts";
+import { maybeOnePerson } from "../platform/pure/same-person.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";

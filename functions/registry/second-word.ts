@@ -1,9 +1,10 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Person, RoleName, Seat } from "../../schemas/registry.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import type { SeatHolder, World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
+import type { SeatHolder } from "../ports/registry.ts";
 import { isSettingUp, mayAgree, type Proposing } from "./second-word.rules.ts";
-import { decides, isGuarded } from "./seat-log.rules.ts";
+import { decides, isGuarded } from "../../schemas/rules/seat-log.rules.ts";
 
 /** Who may agree today that a seat changes hands which decides or votes. */
 export const secondVoices =

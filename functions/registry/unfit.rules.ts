@@ -1,5 +1,5 @@
 import type { Organisation, Person, PersonRole, RoleName } from "../../schemas/registry.ts";
-import { plainText } from "../frame/pure/plain-text.ts";
+import { plainText } from "../../schemas/values/plain-text.ts";
 import { isKept } from "./organisations/organisation.rules.ts";
 
 /**

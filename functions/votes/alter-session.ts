@@ -1,8 +1,8 @@
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
-import { StaleWrite } from "../frame/pure/errors.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { World } from "../world.ts";
+import { StaleWrite } from "../platform/pure/errors.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
 
 /**
  * Saves what a change makes of a session, read again when somebody else wrote first; undefined when

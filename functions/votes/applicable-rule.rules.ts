@@ -9,14 +9,12 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { VoteRule } from "../../schemas/vote-rule.ts";
-import { inForce } from "../frame/pure/dates.ts";
+import { inForce } from "../../schemas/values/dates.ts";
 import { citedByNumber } from "../nominations/letter/bases.rules.ts";
+import { type VotingBody, appliesTo } from "../../schemas/rules/regulation-scope.rules.ts";
 
 /** What a session stores about how it is counted. */
 export type SessionRules = Pick<Session, "rules" | "regulations">;
-
-/** A voting body: the council, or one cluster. */
-export type VotingBody = Pick<Session, "body" | "clusterId">;
 
 /** The rule by which a session opened on `day` counts an award. */
 export const sessionRule = (
@@ -56,14 +54,6 @@ export const rulesForList = (
     Array.from(awards, (award) => [award, VoteRule.parse(ruleFor(body, award, day, regulations))]),
   );
 };
-
-/** A regulation for clusters that names none applies to all of them. */
-export const appliesTo = (
-  { bodies, clusters }: Pick<VoteRegulation, "bodies" | "clusters">,
-  { body, clusterId }: VotingBody,
-): boolean =>
-  bodies.includes(body) &&
-  (body === "council" || clusters === undefined || clusters.some(({ id }) => id === clusterId));
 
 /** The council's rule by the decree of the day, before any entered regulation. */
 export const councilRule = (award: AwardCode, day: LocalDate): AwardRule =>

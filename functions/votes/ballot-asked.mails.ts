@@ -1,7 +1,7 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dateAndTime, dayOf, shortDate } from "../frame/pure/dates.ts";
-import { candidatesOf } from "./rounds.rules.ts";
+import { dateAndTime, dayOf, shortDate } from "../../schemas/values/dates.ts";
+import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
 import {
   ballotMailId,
   beforeVoting,

@@ -1,6 +1,6 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { VoteRule } from "../../schemas/vote-rule.ts";
-import { openingWords } from "./open/opening.words.ts";
+import { openingWords } from "./open/opening.messages.ts";
 
 /** The share that a nominee needs, as a sentence without its full stop. */
 export const describePassing = (passing: VoteRule["passing"], language: Language): string => {

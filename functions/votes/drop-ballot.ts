@@ -2,9 +2,10 @@ import type { CastFor, SealedBallot } from "../../schemas/ballots/ballot-box.ts"
 import type { Mail } from "../../schemas/mail.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Answer, Session, Voter } from "../../schemas/session.ts";
-import { NotFound } from "../frame/pure/errors.ts";
-import { reportFailure, reportResumeFailure } from "../frame/report-failure.ts";
-import type { CastOutcome, World } from "../world.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import { reportFailure, reportResumeFailure } from "../platform/report-failure.ts";
+import type { CastOutcome } from "../ports/ballots.ts";
+import type { World } from "../ports/deps.ts";
 
 /** The receipt of a ballot that now lies in the box, or why it does not. */
 type Dropped =

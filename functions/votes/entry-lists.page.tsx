@@ -1,8 +1,8 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
-import { receiptWords } from "./receipts/receipts.words.ts";
+import { receiptWords } from "./receipts/receipts.messages.ts";
 import { publishedResults } from "./secrecy.rules.ts";
-import { voteWords } from "./votes.words.ts";
+import { voteWords } from "./votes.messages.ts";
 
 type Props = {
   readonly language: Language;

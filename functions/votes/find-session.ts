@@ -2,10 +2,11 @@ import type { OpinionEnd } from "../../schemas/ballots/ballot-box.ts";
 import { Id } from "../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../schemas/registry.ts";
 import type { Session, SessionHead } from "../../schemas/session.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { Forbidden, NotFound } from "../frame/pure/errors.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import type { Page, World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { Forbidden, NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import type { World } from "../ports/deps.ts";
+import type { Page } from "../ports/paging.ts";
 import {
   mayRunSession,
   maySeeSession,

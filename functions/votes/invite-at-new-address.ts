@@ -1,10 +1,10 @@
 import type { Person } from "../../schemas/registry.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import type { World } from "../world.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import type { World } from "../ports/deps.ts";
 import { ballotAsked } from "./ballot-asked.mails.ts";
 import { ballotAddress, ballotLink } from "./ballot-link.ts";
-import { votersOf } from "./rounds.rules.ts";
-import { asHeld } from "./seats.rules.ts";
+import { votersOf } from "../../schemas/rules/rounds.rules.ts";
+import { asHeld } from "../../schemas/rules/current-voters.rules.ts";
 import { mailId } from "./session.mails.ts";
 
 /**

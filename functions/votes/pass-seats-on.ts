@@ -2,20 +2,14 @@ import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { SeatPassing } from "../../schemas/session-acts.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import type { World } from "../ports/deps.ts";
 import { alterSession } from "./alter-session.ts";
 import { ballotAddress, ballotLink } from "./ballot-link.ts";
 import { mandateEnded, seatPassed } from "./seats.mails.ts";
-import {
-  asHeld,
-  heldBy,
-  isOneHand,
-  mayNotSucceed,
-  withSuccessors,
-  type NotSucceeding,
-} from "./seats.rules.ts";
+import { asHeld, heldBy } from "../../schemas/rules/current-voters.rules.ts";
+import { isOneHand, mayNotSucceed, withSuccessors, type NotSucceeding } from "./seats.rules.ts";
 import { changeSeats, recusalsOf } from "./seats.ts";
 
 /** Who hands a seat over to whom, and who records it. */

@@ -1,9 +1,9 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Candidate, Session, Voter } from "../../schemas/session.ts";
-import { dayOf } from "../frame/pure/dates.ts";
-import type { World } from "../world.ts";
+import { dayOf } from "../../schemas/values/dates.ts";
+import type { World } from "../ports/deps.ts";
 import { sessionRule } from "./applicable-rule.rules.ts";
-import { candidatesOf, votersOf } from "./rounds.rules.ts";
+import { candidatesOf, votersOf } from "../../schemas/rules/rounds.rules.ts";
 import { seatedIn } from "./seats.ts";
 import { goneFrom } from "./session-nominations.ts";
 import { quorumForAll, reachOf, shareOf } from "./thresholds.rules.ts";

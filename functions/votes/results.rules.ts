@@ -1,9 +1,9 @@
 import { womenFirst } from "../../schemas/catalogue/vote-rules.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { CandidateResult, Session } from "../../schemas/session.ts";
-import { placesOf, type SessionPlaces } from "./rounds.rules.ts";
+import { placesOf, type SessionPlaces } from "../../schemas/rules/rounds.rules.ts";
 import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
-import { voteWords } from "./votes.words.ts";
+import { voteWords } from "./votes.messages.ts";
 
 /**
  * How each nominee came out in the end, in the order of the list: what the last round says, and

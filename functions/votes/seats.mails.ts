@@ -1,9 +1,9 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dayOf, shortDate } from "../frame/pure/dates.ts";
+import { dayOf, shortDate } from "../../schemas/values/dates.ts";
 import type { NotSucceeding } from "./seats.rules.ts";
-import { seatWords } from "./seats.words.ts";
+import { seatWords } from "./seats.messages.ts";
 import {
   beforeVoting,
   deadline,

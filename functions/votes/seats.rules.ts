@@ -1,10 +1,8 @@
 import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import { absenceRules, type AbsenceRule } from "../../schemas/catalogue/absence-rules.ts";
-import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { SeatPassing } from "../../schemas/session-acts.ts";
-import type { Organisation } from "../../schemas/registry.ts";
 import type {
   Candidate,
   Session,
@@ -12,8 +10,9 @@ import type {
   SessionResult,
   Voter,
 } from "../../schemas/session.ts";
-import { dayOf, inForce } from "../frame/pure/dates.ts";
-import { candidatesOf } from "./rounds.rules.ts";
+import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
+import { type Holder, heldBy } from "../../schemas/rules/current-voters.rules.ts";
 
 /*
  * A seat of a session, and who answers for it. The list names the members; since it was fixed a seat
@@ -22,18 +21,6 @@ import { candidatesOf } from "./rounds.rules.ts";
 
 type Electorate = { readonly electorate: readonly Voter[] };
 type Seated<Listed extends Electorate> = Listed & { readonly electorate: Voter[] };
-
-/** Somebody as the voter of a seat, besides what the seat itself says. */
-type Holder = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
-
-/** A seat with its next voter, who is recused as a person and not as the one before. */
-export const heldBy = (voter: Voter, { personId, name, email, recusedFrom }: Holder): Voter => ({
-  ...voter,
-  personId,
-  name,
-  email,
-  recusedFrom: [...recusedFrom],
-});
 
 /** An electorate in which every seat that was taken over has its last voter, at the same place. */
 export const withSuccessors = <Listed extends Electorate>(
@@ -69,15 +56,6 @@ export const asCounted = <Listed extends Electorate>(
   session: Listed,
   { successions = [], mandates = [] }: Pick<SessionResult, "successions" | "mandates">,
 ): Seated<Listed> => withDeputies(withSuccessors(session, successions), mandates);
-
-/** The members as their seats are held now, whoever may still vote for them in the open round. */
-export const asHeld = (session: Session): Session => ({
-  ...session,
-  electorate: session.electorate.map((listed) => {
-    const last = session.passed?.findLast(({ memberId }) => memberId === listed.personId);
-    return last ? heldBy(listed, last) : listed;
-  }),
-});
 
 /** A seat that went from one person to the next, by their names. */
 type Passing = {
@@ -204,24 +182,4 @@ export const absenceRuleFor = ({
   const rule = own.find((dated) => inForce(dated, dayOf(opensAt))) ?? own.at(0);
   if (!rule) throw new Error(`no rule on absent members of a ${body}`);
   return rule;
-};
-
-/**
- * The nominees on whom somebody may not vote: those of an own organisation, or of a province where
- * an own organisation is. The seat of the national alliance is no province of its members.
- */
-export const recusedFrom = (
-  own: readonly Pick<Organisation, "id" | "province">[],
-  nominees: readonly Pick<Candidate, "nominationId" | "organisationId" | "province">[],
-): string[] => {
-  const organisations = new Set(own.map(({ id }) => id));
-  const provinces = new Set(
-    own.filter(({ id }) => id !== nationalAllianceId).map(({ province }) => province),
-  );
-  return nominees
-    .filter(
-      ({ organisationId, province }) =>
-        organisations.has(organisationId) || provinces.has(province),
-    )
-    .map(({ nominationId }) => nominationId);
 };

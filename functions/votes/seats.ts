@@ -1,10 +1,11 @@
 import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
-import { StaleWrite, Unavailable } from "../frame/pure/errors.ts";
-import { retryOnConflict } from "../frame/retry-on-conflict.ts";
-import type { World } from "../world.ts";
-import { recusedFrom, withSuccessors } from "./seats.rules.ts";
+import { StaleWrite, Unavailable } from "../platform/pure/errors.ts";
+import { retryOnConflict } from "../platform/retry-on-conflict.ts";
+import type { World } from "../ports/deps.ts";
+import { recusedFrom } from "../../schemas/rules/current-voters.rules.ts";
+import { withSuccessors } from "./seats.rules.ts";
 
 /** A session with the members who vote in a round, whoever stood on the list. */
 export const seatedIn =

@@ -1,8 +1,8 @@
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { Cluster } from "../../schemas/registry.ts";
 import type { SessionHead } from "../../schemas/session.ts";
-import type { Viewer } from "../frame/pure/frame.ts";
-import { deskSeat, seatOf } from "../frame/pure/permissions.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { deskSeat, seatOf } from "../platform/pure/permissions.ts";
 
 /** A body that votes in one season. */
 export type SessionBody =

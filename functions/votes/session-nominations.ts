@@ -2,8 +2,8 @@ import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Season } from "../../schemas/registry.ts";
 import type { Session } from "../../schemas/session.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
-import type { World } from "../world.ts";
-import { candidatesOf, isUnderWay } from "./rounds.rules.ts";
+import type { World } from "../ports/deps.ts";
+import { candidatesOf, isUnderWay } from "../../schemas/rules/rounds.rules.ts";
 import { stageOfBody, type SessionBody } from "./session-body.rules.ts";
 
 /** What a body may put on a list. */

@@ -1,9 +1,9 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { letter, type Block } from "../frame/mails/letter.ts";
-import { dateAndTime } from "../frame/pure/dates.ts";
-import { candidatesOf } from "./rounds.rules.ts";
+import { letter, type Block } from "../platform/mails/letter.ts";
+import { dateAndTime } from "../../schemas/values/dates.ts";
+import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
 
 /** Mails go out in Vietnamese: most readers have chosen no language. */
 const words = {

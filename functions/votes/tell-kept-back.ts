@@ -1,7 +1,7 @@
 import type { Session, SessionHead } from "../../schemas/session.ts";
-import { fewAtOnce } from "../frame/pure/few-at-once.ts";
+import { fewAtOnce } from "../platform/pure/few-at-once.ts";
 import { toOfficers } from "../nominations/tell-people.ts";
-import type { World } from "../world.ts";
+import type { World } from "../ports/deps.ts";
 import { stageOfBody } from "./session-body.rules.ts";
 import { keptForLater } from "./kept-back.mails.ts";
 

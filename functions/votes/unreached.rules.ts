@@ -3,10 +3,10 @@ import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { MailKind, MailRecord } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Session, SessionHead } from "../../schemas/session.ts";
-import { newestMails, unreachedBy } from "../frame/mails/unreached.rules.ts";
-import { after, dayOf } from "../frame/pure/dates.ts";
-import { candidatesOf, votersOf } from "./rounds.rules.ts";
-import { asHeld } from "./seats.rules.ts";
+import { newestMails, unreachedBy } from "../platform/mails/unreached.rules.ts";
+import { after, dayOf } from "../../schemas/values/dates.ts";
+import { candidatesOf, votersOf } from "../../schemas/rules/rounds.rules.ts";
+import { asHeld } from "../../schemas/rules/current-voters.rules.ts";
 import { quorumForAll } from "./thresholds.rules.ts";
 
 /** The names of those whom the newest mail about a session has not reached; who has left a seat needs none. */

@@ -17,7 +17,7 @@ const fonts = {
 } as const;
 
 /**
- * What `functions/frame/assets` shall hold: one module with the addresses, small enough for every
+ * What `functions/platform/assets` shall hold: one module with the addresses, small enough for every
  * page, and one with the bytes for the one route that shows them. Names carry a digest, so a browser
  * may keep what it has for ever.
  */
@@ -29,16 +29,16 @@ export const assetModules = async (): Promise<readonly AssetModule[]> => {
   );
   const assets = [
     named("stylesheet", "css", await stylesheet(fontAssets)),
-    named("upload", "js", await minified("functions/frame/assets/upload.js", "js")),
-    named("compare", "js", await minified("functions/frame/assets/compare.js", "js")),
-    named("back", "js", await minified("functions/frame/assets/back.js", "js")),
-    named("passkey", "js", await minified("functions/frame/assets/passkey.js", "js")),
-    named("icon", "svg", await readFile(new URL("functions/frame/assets/icon.svg", root))),
+    named("upload", "js", await minified("functions/platform/assets/upload.js", "js")),
+    named("compare", "js", await minified("functions/platform/assets/compare.js", "js")),
+    named("back", "js", await minified("functions/platform/assets/back.js", "js")),
+    named("passkey", "js", await minified("functions/platform/assets/passkey.js", "js")),
+    named("icon", "svg", await readFile(new URL("functions/platform/assets/icon.svg", root))),
     ...fontAssets,
   ];
   return [
-    { path: "functions/frame/assets/paths.ts", text: pathsText(assets) },
-    { path: "functions/frame/assets/contents.ts", text: contentsText(assets) },
+    { path: "functions/platform/assets/paths.ts", text: pathsText(assets) },
+    { path: "functions/platform/assets/contents.ts", text: contentsText(assets) },
   ];
 };
 
@@ -55,7 +55,7 @@ const minified = async (file: string, loader: "css" | "js", change = (text: stri
 };
 
 const stylesheet = (fontAssets: readonly Asset[]) =>
-  minified("functions/frame/assets/style.css", "css", (source) =>
+  minified("functions/platform/assets/style.css", "css", (source) =>
     fontAssets.reduce((text, { path }) => {
       const plain = path.replace("/assets/", "").replace(/\.\w+\.woff2$/, ".woff2");
       return text.replaceAll(`url("${plain}")`, `url("${path}")`);
@@ -63,7 +63,7 @@ const stylesheet = (fontAssets: readonly Asset[]) =>
   );
 
 const note =
-  "// Made by `npm run assets` from functions/frame/assets and the font package. Do not edit.\n";
+  "// Made by `npm run assets` from functions/platform/assets and the font package. Do not edit.\n";
 
 const pathsText = (assets: readonly Asset[]) =>
   `${note}

@@ -1,8 +1,8 @@
 import { SFNClient, StartExecutionCommand } from "@aws-sdk/client-sfn";
-import { dynamoNominations } from "../../functions/adapters/dynamo-nominations.ts";
-import { dynamoSessions } from "../../functions/adapters/dynamo-sessions.ts";
-import { dynamoWorkTable } from "../../functions/adapters/work-table.ts";
-import { nonceFor } from "../../functions/frame/visitor.ts";
+import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
+import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
+import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
+import { nonceFor } from "../../functions/platform/visitor.ts";
 import { until } from "../../infra/local/demo/visitor.ts";
 import { machineArn, product } from "../../infra/local/product.ts";
 import { newNomination } from "../functions/audit/new-nomination.ts";

@@ -1,9 +1,9 @@
 import { tallySession } from "../../functions/votes/count/tally-session.ts";
-import type { World } from "../../functions/world.ts";
+import type { World } from "../../functions/ports/deps.ts";
 import { newNomination } from "../functions/audit/new-nomination.ts";
-import { aWorld } from "../support/a-world.ts";
+import { aWorld } from "../support/a-fixture.ts";
 import { embeddedStores, stopIdleStores } from "../support/embedded-stores.ts";
-import { realStores } from "../support/stored-world.ts";
+import { realStores } from "../support/stored-fixture.ts";
 import type { Figure } from "./figure.ts";
 import { median, percentile } from "./percentile.ts";
 import { votedSession } from "./voted-session.ts";

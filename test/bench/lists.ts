@@ -1,5 +1,5 @@
-import { writeWorkbook } from "../../functions/adapters/write-workbook.ts";
-import { sheetTexts, sheetWords } from "../../functions/registry/sheet/sheet.words.ts";
+import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
+import { sheetTexts, sheetWords } from "../../functions/registry/sheet/sheet.messages.ts";
 import { signedIn } from "../../infra/local/demo/visitor.ts";
 import { aFolder } from "../local/host/a-host.ts";
 import type { Figure } from "./figure.ts";

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { drawDecision } from "../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import {
   signPdf,
   type SigningRequest,

@@ -1,7 +1,7 @@
-import { drawDecision } from "../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
-import { keyInMemory } from "../functions/adapters/paper/key-in-memory.ts";
-import { medalDecision } from "../functions/adapters/paper/sample-papers.ts";
+import { keyInMemory } from "../functions/adapters/pdf/key-in-memory.ts";
+import { medalDecision } from "../functions/adapters/pdf/sample-papers.ts";
 
 /** Run as a program of its own: draws and signs the longest decision twice and prints the most memory that took, in MB. */
 const signer = keyInMemory();

@@ -4,7 +4,7 @@ import {
   endedWith,
   nation,
   numberLine,
-} from "../../functions/adapters/paper/decree-parts.ts";
+} from "../../functions/adapters/pdf/decree-parts.ts";
 import type { DecisionPaper } from "../../schemas/papers/paper.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 import { pdfkitList } from "./pdfkit-list.ts";

@@ -1,4 +1,4 @@
-import { appendixTable, belongsTo } from "../../functions/adapters/paper/draw-decision.ts";
+import { appendixTable, belongsTo } from "../../functions/adapters/pdf/draw-decision.ts";
 import type { Appendix, DecisionPaper } from "../../schemas/papers/paper.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 

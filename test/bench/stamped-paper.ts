@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from "node:crypto";
-import { drawDecision } from "../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
 import { timeAuthority } from "../../functions/adapters/signature/time-authority.ts";
 import type { DecisionPaper } from "../../schemas/papers/paper.ts";

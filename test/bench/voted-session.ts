@@ -1,4 +1,4 @@
-import type { World } from "../../functions/world.ts";
+import type { World } from "../../functions/ports/deps.ts";
 import type { Answer } from "../../schemas/session.ts";
 import { aCandidate, anId, aSession } from "../support/a-session.ts";
 

@@ -3,14 +3,16 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { decideTie } from "../../functions/votes/tie/decide-tie.ts";
 import { sessionMachine } from "../functions/votes/session-machine.ts";
-import { agreeTo, voteWorld } from "../functions/votes/vote-world.ts";
+import { agreeTo, voteWorld } from "../functions/votes/vote-fixture.ts";
 import { linkVisit } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { aBrowser } from "./browser.ts";
 import { faultsOf } from "./faults-of.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
-const stylesheet = readFileSync(new URL("../../functions/frame/assets/style.css", import.meta.url));
+const stylesheet = readFileSync(
+  new URL("../../functions/platform/assets/style.css", import.meta.url),
+);
 const states: Record<string, string> = {};
 let browser: Browser;
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { assetPaths } from "../../functions/frame/assets/paths.ts";
+import { assetPaths } from "../../functions/platform/assets/paths.ts";
 import { aVisit } from "./a-visit.ts";
 import { aBrowser } from "./browser.ts";
 import { press } from "./keyboard.ts";

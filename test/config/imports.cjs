@@ -1,150 +1,160 @@
 /*
- * The import rules of the house: a folder is a story, and the end of a file's name says what the file
- * may touch. `npm run imports` prints the sentence that was broken.
+ * Import rules. A folder is a feature, and a file's suffix says what the file may import.
+ * `npm run imports` prints the comment of each rule that is broken.
  */
-const rule = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
-const only = (name, comment, path, allowed) => rule(name, comment, { path }, { pathNot: allowed });
+const forbid = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
+const allowOnly = (name, comment, path, allowed) =>
+  forbid(name, comment, { path }, { pathNot: allowed });
 const packages = (...names) => names.map((name) => `(^|/)node_modules/${name}(/|$)`);
 
-const node = "^(node:)?[a-z_/]+$";
-const pure = ["^schemas/", "^functions/frame/(pure|words)/", "\\.(rules|words)\\.ts$"];
+const nodeBuiltins = "^(node:)?[a-z_/]+$";
+const sharedPure = ["^schemas/", "^functions/platform/(pure|messages)/"];
+const rulesAndMessages = "\\.(rules|messages)\\.ts$";
+const pure = [...sharedPure, rulesAndMessages];
 
-/** Each subject may know those before it; the last three may read all. */
+/** A subject may import those before it. */
 const subjects = [
-  "alliances",
+  "auth",
   "campaigns",
   "nominations",
   "votes",
-  "uploads",
   "decisions",
   "desk",
   "registry",
   "objections",
 ];
-const readers = ["reports", "audit", "api"];
+/** These may import every subject, and no subject imports them. */
+const readers = ["reports", "audit", "api", "migrations"];
+const inFolders = (folders) => `^functions/(${folders.join("|")})/`;
 
 module.exports = {
   forbidden: [
-    rule(
-      "no-circles",
-      "Two files that need each other are one file, or lack a third.",
+    forbid(
+      "no-cycles",
+      "Files must not import each other. Merge them, or move what they share to a third.",
       {},
       { circular: true },
     ),
-    only("schemas-know-zod-only", "schemas/ says what things are, to everyone.", "^schemas/", [
+    allowOnly("schemas-import-only-zod", "schemas/ is shared by all other code.", "^schemas/", [
       "^schemas/",
       ...packages("zod"),
     ]),
-    only(
-      "workflows-know-schemas",
-      "workflows/ holds how things move, and no code.",
+    allowOnly(
+      "workflows-import-only-schemas",
+      "workflows/ holds state machine definitions and no application code.",
       "^workflows/",
       ["^workflows/", "^schemas/", "^(node:)?(fs|url)$"],
     ),
-    only(
+    allowOnly(
       "rules-are-pure",
-      "A .rules.ts decides from what it is given: no world, no request, no package. Let the act fetch and pass it on.",
-      "^functions/.*\\.rules\\.ts$|^functions/frame/pure/",
+      "A .rules.ts file is pure: no ports, requests or packages. Load the data in the handler and pass it in.",
+      "^functions/.*\\.rules\\.ts$|^functions/platform/pure/",
       pure,
     ),
-    only(
-      "words-are-words",
-      "A .words.ts holds what people read, and needs nothing but other words, schemas and pure wording.",
-      "^functions/.*\\.words\\.ts$",
+    allowOnly(
+      "messages-are-pure",
+      "A .messages.ts file holds text, and imports only schemas, rules and other messages.",
+      "^functions/.*\\.messages\\.ts$",
       pure,
     ),
-    only(
+    allowOnly(
       "mails-are-data",
-      "A .mails.ts makes mails out of what it is given; sending is for the act.",
+      "A .mails.ts file builds emails from its arguments. The handler sends them.",
       "^functions/.*\\.mails\\.ts$",
-      [...pure, "\\.mails\\.ts$", "^functions/frame/mails/"],
+      [...pure, "\\.mails\\.ts$", "^functions/platform/mails/"],
     ),
-    only(
-      "pages-show",
-      "A .page.tsx turns what it is given into markup; fetching is for the act.",
-      "^functions/.*\\.page\\.tsx$|^functions/frame/parts/",
+    allowOnly(
+      "pages-only-render",
+      "A .page.tsx file turns props into markup. The handler loads the data.",
+      "^functions/.*\\.page\\.tsx$|^functions/platform/components/",
       [
         ...pure,
         "\\.page\\.tsx$",
-        "^functions/frame/parts/",
-        "^functions/frame/assets/paths\\.ts$",
+        "^functions/platform/components/",
+        "^functions/platform/assets/paths\\.ts$",
         ...packages("hono"),
       ],
     ),
-    rule(
-      "a-story-keeps-to-itself",
-      "From another story only its rules and words may be used. What two stories share lies at the top of their subject.",
-      { path: `^functions/(${subjects.join("|")})/([^/]+)/` },
+    forbid(
+      "features-are-independent",
+      "A feature imports only the rules and messages of another. Move shared code to the top of the subject.",
+      { path: `${inFolders(subjects)}([^/]+)/` },
       {
         path: "^functions/[^/]+/[^/]+/",
-        pathNot: ["^functions/$1/$2/", "^functions/(frame|adapters)/", "\\.(rules|words)\\.ts$"],
+        pathNot: ["^functions/$1/$2/", "^functions/(platform|adapters)/", rulesAndMessages],
       },
     ),
-    rule(
-      "the-top-of-a-subject-is-shared",
-      "What lies at the top of a subject serves its stories and cannot need one of them.",
-      { path: `^functions/(${subjects.join("|")})/[^/]+$` },
-      { path: "^functions/$1/[^/]+/", pathNot: "\\.(rules|words)\\.ts$" },
+    forbid(
+      "shared-files-import-no-feature",
+      "Files at the top of a subject are shared by its features, and cannot depend on one.",
+      { path: `${inFolders(subjects)}[^/]+$` },
+      { path: "^functions/$1/[^/]+/", pathNot: rulesAndMessages },
     ),
-    ...subjects.map((subject, at) =>
-      rule(
-        `${subject}-knows-what-comes-before`,
-        `Subjects form no circle. Their order: ${subjects.join(", ")}; then ${readers.join(", ")}, which may read all.`,
-        { path: `^functions/${subject}/` },
-        { path: `^functions/(${[...subjects.slice(at + 1), ...readers].join("|")})/` },
+    ...subjects.map((subject, index) =>
+      forbid(
+        `${subject}-imports-earlier-subjects`,
+        `A subject imports only those before it: ${subjects.join(", ")}; then ${readers.join(", ")}.`,
+        { path: inFolders([subject]) },
+        { path: inFolders([...subjects.slice(index + 1), ...readers]) },
       ),
     ),
-    rule(
-      "the-frame-knows-no-subject",
-      "frame/ serves every story, so it knows no nomination, vote or decision.",
-      { path: "^functions/frame/" },
-      { path: `^functions/(${[...subjects, ...readers].join("|")})/` },
+    forbid(
+      "platform-imports-no-subject",
+      "platform/ serves every feature, so it cannot depend on a subject.",
+      { path: "^functions/platform/" },
+      { path: inFolders([...subjects, ...readers]) },
     ),
-    rule(
-      "adapters-come-through-the-world",
-      "Ask for a part of the World; adapters/real-world.ts alone knows which adapter it is.",
+    forbid(
+      "adapters-are-injected",
+      "Depend on a port. Only adapters/providers.ts knows which adapter implements it.",
       { path: "^functions/", pathNot: "^functions/adapters/" },
-      { path: "^functions/adapters/", pathNot: "^functions/adapters/real-world\\.ts$" },
+      { path: "^functions/adapters/", pathNot: "^functions/adapters/providers\\.ts$" },
     ),
-    only(
-      "adapters-know-technology",
-      "An adapter fits one technology to the World, with pure rules to help.",
+    allowOnly(
+      "adapters-import-no-subject",
+      "An adapter implements ports with one technology. Move a pure function that it shares with a subject to schemas/rules/.",
       "^functions/adapters/",
       [
-        ...pure,
-        "^functions/world\\.ts$",
-        "^functions/frame/(once|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
-        "^functions/adapters/",
+        ...sharedPure,
+        "^functions/(ports|adapters)/",
+        "^functions/platform/(inject|once|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
         "node_modules/",
-        node,
+        nodeBuiltins,
       ],
     ),
-    only(
-      "the-world-is-types",
-      "world.ts says what is needed from outside.",
-      "^functions/world\\.ts$",
-      pure,
+    allowOnly(
+      "ports-are-types",
+      "ports/ holds only the interfaces to the outside.",
+      "^functions/ports/",
+      [...sharedPure, "^functions/ports/"],
     ),
-    only(
-      "the-manifest-loads-no-code",
-      "Both hosts read manifest.ts.",
+    allowOnly(
+      "manifest-loads-no-code",
+      "Both hosts import manifest.ts, so it must not load a handler.",
       "^functions/manifest\\.ts$",
       ["^schemas/"],
     ),
-    only(
-      "hosts-know-the-manifest",
-      "infra/ runs the functions and never imports them.",
+    allowOnly(
+      "hosts-import-only-the-manifest",
+      "infra/ bundles and runs the functions, and never imports them.",
       "^infra/",
-      ["^infra/", "^functions/manifest\\.ts$", "^workflows/", "^schemas/", "node_modules/", node],
+      [
+        "^infra/",
+        "^functions/manifest\\.ts$",
+        "^workflows/",
+        "^schemas/",
+        "node_modules/",
+        nodeBuiltins,
+      ],
     ),
-    rule(
-      "hosts-are-apart",
-      "infra/aws and infra/local share only what lies directly in infra/.",
+    forbid(
+      "hosts-are-independent",
+      "infra/aws and infra/local share only the files directly in infra/.",
       { path: "^infra/(aws|local)/" },
       { path: "^infra/", pathNot: ["^infra/$1/", "^infra/[^/]+$"] },
     ),
-    rule(
-      "nothing-needs-tests",
+    forbid(
+      "source-imports-no-tests",
       "The product runs without test/.",
       { pathNot: "^test/" },
       { path: "^test/" },

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, it } from "vitest";
 import { freezeNomination } from "../../functions/desk/freeze/freeze-nomination.ts";
 import { helpSeveral } from "../../functions/desk/several/help-several.ts";
-import type { Reply } from "../../functions/frame/reply.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 import { formIdOf } from "../../functions/nominations/follow/desk-acts.rules.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { handOverRole } from "../../functions/registry/hand-over/hand-over-role.ts";
@@ -11,7 +11,7 @@ import { anId } from "../support/a-session.ts";
 import { signedIn } from "../support/invented.ts";
 import { nearMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/reads-at-any-size.ts";
-import { voteWorld } from "./votes/vote-world.ts";
+import { voteWorld } from "./votes/vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const meter = nearMeter();

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, it } from "vitest";
-import { writeWorkbook } from "../../functions/adapters/write-workbook.ts";
+import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadRegistered } from "../../functions/campaigns/registered/download-registered.ts";
 import { printCertificates } from "../../functions/decisions/certificates/print-certificates.ts";
 import { issueDecision } from "../../functions/decisions/issue/issue-decision.ts";
@@ -16,7 +16,7 @@ import { aSessionWithResults } from "../support/a-session-with-results.ts";
 import { signedIn } from "../support/invented.ts";
 import { nearMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/reads-at-any-size.ts";
-import { decisionWorld } from "./decisions/decision-world.ts";
+import { decisionWorld } from "./decisions/decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 let decision: Decision;

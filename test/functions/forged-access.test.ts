@@ -1,16 +1,16 @@
 import * as z from "zod";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { digest, keys } from "../../functions/adapters/keys.ts";
+import { digest, keys } from "../../functions/adapters/dynamodb/keys.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
-import { dynamoWorkTable } from "../../functions/adapters/work-table.ts";
-import { NotFound } from "../../functions/frame/pure/errors.ts";
-import { followLink } from "../../functions/frame/links/follow-link.ts";
+import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
+import { NotFound } from "../../functions/platform/pure/errors.ts";
+import { followLink } from "../../functions/auth/follow-link.ts";
 import { product } from "../../infra/local/product.ts";
 import type { Link, NewLink } from "../../schemas/link.ts";
 import { anId } from "../support/a-session.ts";
 import { anAuthenticator } from "../support/an-authenticator.ts";
 import { invented } from "../support/invented.ts";
-import { storedWorld, type StoredWorld } from "../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../support/stored-fixture.ts";
 
 /** Somebody who can write every table, and use no key. */
 let world: StoredWorld;

@@ -3,7 +3,7 @@ import { listNominations } from "../../functions/api/list-nominations.ts";
 import { listSessions } from "../../functions/api/list-sessions.ts";
 import type { Operation } from "../../functions/api/operation.ts";
 import { amendDecision } from "../../functions/decisions/amend/amend-decision.ts";
-import type { Reply } from "../../functions/frame/reply.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 import { keepCluster } from "../../functions/registry/cluster/keep-cluster.ts";
 import { mergeAlliances } from "../../functions/registry/merge/merge-alliances.ts";
 import { enterRegulation } from "../../functions/registry/regulate/enter-regulation.ts";
@@ -19,7 +19,7 @@ import { nearMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/reads-at-any-size.ts";
 import { listsOf } from "./registry/sheet/a-list.ts";
 import { paperDesk } from "./votes/opinion/paper-desk.ts";
-import { agreeTo, voteWorld } from "./votes/vote-world.ts";
+import { agreeTo, voteWorld } from "./votes/vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 let papers: ReturnType<typeof paperDesk>;

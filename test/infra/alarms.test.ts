@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { reportFailure } from "../../functions/frame/report-failure.ts";
+import { reportFailure } from "../../functions/platform/report-failure.ts";
 import { failureMetrics } from "../../schemas/metrics.ts";
 import { captureLog } from "../support/captured-log.ts";
 import { inWords, synthesised } from "./synthesised.ts";

@@ -1,4 +1,4 @@
-import { nonceFor } from "../../functions/frame/visitor.ts";
+import { nonceFor } from "../../functions/platform/visitor.ts";
 import { mailsTo } from "../../infra/local/demo/mailbox.ts";
 import { reviewOf } from "../../infra/local/demo/reviews.ts";
 

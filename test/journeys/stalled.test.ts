@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { deskWords } from "../../functions/desk/board/desk.words.ts";
-import { stallWords } from "../../functions/desk/board/stalls.words.ts";
+import { deskWords } from "../../functions/desk/board/desk.messages.ts";
+import { stallWords } from "../../functions/desk/board/stalls.messages.ts";
 import { manifest } from "../../functions/manifest.ts";
 import { cast } from "../../infra/local/demo/cast.ts";
 import { mailsTo } from "../../infra/local/demo/mailbox.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { deskWords } from "../../functions/desk/board/desk.words.ts";
+import { deskWords } from "../../functions/desk/board/desk.messages.ts";
 import { cast } from "../../infra/local/demo/cast.ts";
 import { mailsTo } from "../../infra/local/demo/mailbox.ts";
 import { submit } from "../../infra/local/demo/nominate.ts";

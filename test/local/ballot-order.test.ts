@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished } from "vitest";
-import { dynamoBallotBoxes } from "../../functions/adapters/ballots/dynamo-ballot-boxes.ts";
+import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { accessFor } from "../../infra/local/access.ts";
 import { until } from "../../infra/local/demo/visitor.ts";
 import { placeOfDatabase } from "../../infra/local/emulators/dynamodb/near-client.ts";

@@ -7,17 +7,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoLinks } from "../../functions/adapters/dynamo-links.ts";
-import { dynamoMailRecords } from "../../functions/adapters/mail/dynamo-mail-records.ts";
-import { kmsEllipticCheck, kmsEllipticSigner } from "../../functions/adapters/kms-elliptic-key.ts";
-import { mailWrites } from "../../functions/adapters/mail/kept-mail.ts";
-import { sesMailer } from "../../functions/adapters/mail/ses-mailer.ts";
+import { dynamoLinks } from "../../functions/adapters/dynamodb/dynamo-links.ts";
+import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
+import {
+  kmsEllipticCheck,
+  kmsEllipticSigner,
+} from "../../functions/adapters/kms/kms-elliptic-key.ts";
+import { mailWrites } from "../../functions/adapters/dynamodb/kept-mail.ts";
+import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
-import type { Write } from "../../functions/adapters/table-writes.ts";
-import { dynamoWorkTable } from "../../functions/adapters/work-table.ts";
-import { keys } from "../../functions/adapters/keys.ts";
-import { Unavailable } from "../../functions/frame/pure/errors.ts";
-import type { Mailer } from "../../functions/world.ts";
+import type { Write } from "../../functions/adapters/dynamodb/table-writes.ts";
+import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
+import { keys } from "../../functions/adapters/dynamodb/keys.ts";
+import { Unavailable } from "../../functions/platform/pure/errors.ts";
+import type { Mailer } from "../../functions/ports/mail.ts";
 import { accessFor } from "../../infra/local/access.ts";
 import { virtualClock } from "../../infra/local/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";

@@ -1,4 +1,4 @@
-import { chainStart } from "../../functions/frame/pure/audit-chain.ts";
+import { chainStart } from "../../schemas/values/audit-chain.ts";
 import type { Slot } from "../../schemas/catalogue/slots.ts";
 import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { Nomination } from "../../schemas/nomination.ts";

@@ -1,6 +1,6 @@
-import type { SignedInVisit, Visit } from "../../functions/frame/page.ts";
-import type { Viewer } from "../../functions/frame/pure/frame.ts";
-import type { Asked } from "../../functions/frame/request.ts";
+import type { SignedInVisit, Visit } from "../../functions/platform/page.ts";
+import type { Viewer } from "../../functions/platform/pure/page-context.ts";
+import type { Asked } from "../../functions/platform/request.ts";
 import type { LinkPurpose } from "../../schemas/link.ts";
 import type { RoleName } from "../../schemas/registry.ts";
 

@@ -1,4 +1,4 @@
-import { StaleWrite, Unavailable } from "../../functions/frame/pure/errors.ts";
+import { StaleWrite, Unavailable } from "../../functions/platform/pure/errors.ts";
 import { seeded } from "../../infra/local/faults/seeded.ts";
 import { type Ports, through } from "./faulty.ts";
 

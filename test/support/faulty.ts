@@ -1,4 +1,4 @@
-import { Unavailable } from "../../functions/frame/pure/errors.ts";
+import { Unavailable } from "../../functions/platform/pure/errors.ts";
 
 /** What an act is given to work with. */
 export type Ports = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import { markFreeze } from "../../functions/desk/freeze/mark-freeze.ts";
-import type { World } from "../../functions/world.ts";
+import type { World } from "../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 

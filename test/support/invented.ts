@@ -1,4 +1,4 @@
-import type { Viewer } from "../../functions/frame/pure/frame.ts";
+import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../schemas/registry-file.ts";
 

@@ -1,5 +1,5 @@
 import { withdrawNomination } from "../../functions/desk/withdraw/withdraw-nomination.ts";
-import type { Viewer } from "../../functions/frame/pure/frame.ts";
+import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { describeNomination } from "../../functions/nominations/describe/describe-nomination.ts";
 import { showNomination } from "../../functions/nominations/follow/show-nomination.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
@@ -12,7 +12,7 @@ import { aDraft } from "./a-nomination.ts";
 import { visitBy } from "./a-request.ts";
 import { anId } from "./a-session.ts";
 import { signedIn } from "./invented.ts";
-import { officerWorld } from "./officer-world.ts";
+import { officerWorld } from "./officer-fixture.ts";
 import { pageOf } from "./page-reader.ts";
 
 /** The nomination that stands in the world of the routes. */

@@ -1,5 +1,7 @@
-import { withSecret } from "../../functions/adapters/dynamo-links.ts";
-import type { Clock, Executions, Mailer, MailRecords } from "../../functions/world.ts";
+import { withSecret } from "../../functions/adapters/dynamodb/dynamo-links.ts";
+import type { Mailer, MailRecords } from "../../functions/ports/mail.ts";
+import type { Clock } from "../../functions/ports/system.ts";
+import type { Executions } from "../../functions/ports/workflows.ts";
 import type { Mail } from "../../schemas/mail.ts";
 
 /** Mails and workflows that go nowhere, and what the acts under test did with them. */

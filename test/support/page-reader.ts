@@ -1,5 +1,5 @@
 import { parse, type HTMLElement } from "node-html-parser";
-import type { Reply } from "../../functions/frame/reply.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 
 const tidy = (text: string) => text.replace(/\s+/gu, " ").trim();
 

@@ -1,9 +1,9 @@
 import { expect } from "vitest";
-import { asOneVisit } from "../../functions/frame/once.ts";
-import type { Reply } from "../../functions/frame/reply.ts";
+import { asOneVisit } from "../../functions/platform/once.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 import { storeMany } from "./many-records.ts";
 import type { nearMeter, Reads } from "./read-meter.ts";
-import type { StoredWorld } from "./stored-world.ts";
+import type { StoredWorld } from "./stored-fixture.ts";
 
 /** The twelve requests and four turns of a page, without the request that tells who looks. */
 const ofPages = { requests: 11, chain: 4, items: 500, kilobytes: 500 } as const satisfies Reads;

@@ -1,6 +1,6 @@
 import type * as z from "zod";
-import { inForce } from "../../functions/frame/pure/dates.ts";
-import type { Registry } from "../../functions/world.ts";
+import { inForce } from "../../schemas/values/dates.ts";
+import type { Registry } from "../../functions/ports/registry.ts";
 import { RegistryFile } from "../../schemas/registry-file.ts";
 
 /** A registry that holds what a data file says; what is written to it is refused. */

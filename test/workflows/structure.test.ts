@@ -2,7 +2,7 @@ import jsonata from "jsonata";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { describe, expect, it } from "vitest";
-import * as errors from "../../functions/frame/pure/errors.ts";
+import * as errors from "../../functions/platform/pure/errors.ts";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { type MachineName, machines } from "../../workflows/definitions.ts";
 

@@ -1,7 +1,7 @@
 import { createHash, createPublicKey, X509Certificate } from "node:crypto";
 import { timeStampRules } from "../../../schemas/catalogue/time-stamp-rules.ts";
-import { IllegalMove, Unavailable } from "../../frame/pure/errors.ts";
-import type { DecisionSigner } from "../../world.ts";
+import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
+import type { DecisionSigner } from "../../ports/decisions.ts";
 import { certificatesIn, isRoot } from "./certificates.ts";
 import { detachedCms, type Stamp } from "./detached-cms.ts";
 import { kmsSigner, type Signer } from "./kms-signer.ts";

@@ -1,6 +1,6 @@
 import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash } from "node:crypto";
-import type { SigningKey } from "../../world.ts";
+import type { SigningKey } from "../../ports/decisions.ts";
 import { calling } from "../aws-failure.ts";
 
 /** Whoever keeps the organisation's key: it never sees the document, only a digest. */

@@ -1,5 +1,5 @@
 import { IssuedPaper } from "../../../schemas/decision.ts";
-import type { PaperReader } from "../../world.ts";
+import type { PaperReader } from "../../ports/decisions.ts";
 import { startEffort, usualLimits } from "../inspection/effort.ts";
 import { findObjects, unpackStream } from "../inspection/pdf-objects.ts";
 import { isNamed } from "../inspection/pdf-reader.ts";

@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import type { SignatureReader } from "../../world.ts";
+import type { SignatureReader } from "../../ports/decisions.ts";
 import { certificateName, certificatesIn, isRoot, trustFaults } from "./certificates.ts";
 import { checkSignature, type Stamp } from "./check-signature.ts";
 import { isSample } from "./mock-certificate.ts";

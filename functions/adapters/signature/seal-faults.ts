@@ -2,7 +2,7 @@ import { BitString, fromBER } from "asn1js";
 import { createPublicKey, type X509Certificate } from "node:crypto";
 import { inflateSync } from "node:zlib";
 import { Certificate } from "pkijs";
-import type { SealCheck } from "../../world.ts";
+import type { SealCheck } from "../../ports/decisions.ts";
 import { calling } from "../aws-failure.ts";
 import { certificatesIn, isRoot, oid, trustFaults } from "./certificates.ts";
 import { kmsSigner } from "./kms-signer.ts";

@@ -7,7 +7,7 @@ import {
   type PDFDocument,
   type PDFRef,
 } from "pdf-lib";
-import { documentOf } from "../paper/drawn-documents.ts";
+import { documentOf } from "../pdf/drawn-documents.ts";
 import { pdfDate, type SignatureFacts } from "./signature-facts.ts";
 
 /** Where the signature's digits go: from its opening bracket to after its closing one. */

@@ -6,7 +6,7 @@ import {
   timeStampRules,
   type TimeStampRules,
 } from "../../../schemas/catalogue/time-stamp-rules.ts";
-import { Unavailable } from "../../frame/pure/errors.ts";
+import { Unavailable } from "../../platform/pure/errors.ts";
 import { oid, trustFaults } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";
 

@@ -1,12 +1,12 @@
 import type { Hook, ListedChange } from "../../../schemas/hook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { after } from "../../frame/pure/dates.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { after } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { step } from "../../platform/step.ts";
 import { callOf } from "./hooks.rules.ts";
 
 /** A change is listed by when it began; the longest that writes one takes as many seconds. */

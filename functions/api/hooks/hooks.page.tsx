@@ -1,14 +1,14 @@
 import type { Hook } from "../../../schemas/hook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, HiddenNonce, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { HookProblem } from "./hooks.rules.ts";
-import { hooksWords } from "./hooks.words.ts";
+import { hooksWords } from "./hooks.messages.ts";
 
 /** What came of an act on this page. */
 export type HookSaid = keyof (typeof hooksWords)["vi"]["said"];

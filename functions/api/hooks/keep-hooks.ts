@@ -1,12 +1,12 @@
 import type { Hook } from "../../../schemas/hook.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden, StaleWrite } from "../../frame/pure/errors.ts";
-import type { Viewer } from "../../frame/pure/frame.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden, StaleWrite } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { HooksPage, type HookSaid } from "./hooks.page.tsx";
 import { newHookUrl } from "./hooks.rules.ts";
 

@@ -1,16 +1,16 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf, inForce } from "../../frame/pure/dates.ts";
-import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { bareName } from "../../frame/pure/plain-text.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import { homeOf } from "../../alliances/home.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { bareName } from "../../../schemas/values/plain-text.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { homeOf } from "../home-alliance.ts";
+import type { World } from "../../ports/deps.ts";
 import { admittedLate } from "../pledge.mails.ts";
 import { type LateError, LatePage } from "./late.page.tsx";
 

@@ -1,14 +1,14 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import { Forbidden, IllegalMove } from "../../frame/pure/errors.ts";
-import { actorIn, deskSeat } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
+import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { askAlliances } from "../ask-alliances.ts";
 import { LaunchPage } from "./launch.page.tsx";
 import { blankLaunch, formOf, type LaunchError, readLaunch, typedLaunch } from "./launch.rules.ts";
-import { launchWords } from "./launch.words.ts";
+import { launchWords } from "./launch.messages.ts";
 
 const dependencies = [
   providers.clock,

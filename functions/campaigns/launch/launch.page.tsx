@@ -1,12 +1,12 @@
 import type { Campaign } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { ChooseCampaign } from "../choose-campaign.page.tsx";
-import { campaignWords } from "../choose-campaign.words.ts";
+import { campaignWords } from "../choose-campaign.messages.ts";
 import type { LaunchError, LaunchForm } from "./launch.rules.ts";
-import { launchWords } from "./launch.words.ts";
+import { launchWords } from "./launch.messages.ts";
 
 type Props = {
   readonly frame: Frame;

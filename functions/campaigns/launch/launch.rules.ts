@@ -1,7 +1,7 @@
 import { type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/pledge.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
-import { inForce } from "../../frame/pure/dates.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
 import {
   campaignErrors,
   type CampaignField,

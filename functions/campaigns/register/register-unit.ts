@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
-import type { Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { signPledge } from "./sign-pledge.ts";
 
 const dependencies = [providers.clock, providers.registry];

@@ -2,16 +2,16 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
-import { ErrorSummary, type FieldError, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Consent } from "../../frame/pure/consent.ts";
-import { longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { fieldForUnit, figureText, parseNumber } from "../../frame/pure/typed-numbers.ts";
-import { numberWords } from "../../frame/words/numbers.words.ts";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
+import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Consent } from "../../platform/pure/consent.ts";
+import { longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { fieldForUnit, figureText, parseNumber } from "../../platform/pure/typed-numbers.ts";
+import { numberWords } from "../../platform/messages/numbers.messages.ts";
 import {
   type AskedTarget,
   pledgedTitles,
@@ -19,7 +19,7 @@ import {
   type RegisterForm,
   type TypedTarget,
 } from "./register.rules.ts";
-import { registerWords } from "./register.words.ts";
+import { registerWords } from "./register.messages.ts";
 
 type Props = {
   readonly frame: Frame;

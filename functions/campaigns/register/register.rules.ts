@@ -2,7 +2,7 @@ import { type AwardCode, awardCodes, awardOf } from "../../../schemas/catalogue/
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Pledge, Target } from "../../../schemas/pledge.ts";
-import { fieldForUnit, figureInput, parseNumber } from "../../frame/pure/typed-numbers.ts";
+import { fieldForUnit, figureInput, parseNumber } from "../../platform/pure/typed-numbers.ts";
 
 /** A target by its name, and what the cluster says is to be reached. */
 export type AskedTarget = Omit<Target, "figure"> & { readonly target?: string | undefined };

@@ -1,13 +1,13 @@
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, longDate, shortDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { targetText, titleNames } from "../aims.rules.ts";
-import { registerWords } from "./register.words.ts";
+import { registerWords } from "./register.messages.ts";
 
 type Props = {
   readonly frame: Frame;

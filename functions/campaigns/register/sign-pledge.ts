@@ -1,18 +1,18 @@
 import { usualTargets } from "../../../schemas/catalogue/usual-targets.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import type { Visit } from "../../frame/page.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
-import { type Consent, readConsent } from "../../frame/pure/consent.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
-import { clusterSeat } from "../../alliances/cluster.rules.ts";
-import { homeOf } from "../../alliances/home.ts";
+import type { Visit } from "../../platform/page.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { type Consent, readConsent } from "../../platform/pure/consent.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import { homeOf } from "../home-alliance.ts";
 import { registration } from "../pledge.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { RegisterPage } from "./register.page.tsx";
 import {
   type AskedTarget,

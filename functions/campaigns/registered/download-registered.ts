@@ -1,14 +1,14 @@
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { spreadsheet, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { spreadsheet, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { findRegistered } from "./find-registered.ts";
 import { registeredWorkbook } from "./registered-workbook.rules.ts";
-import { registeredWords } from "./registered.words.ts";
+import { registeredWords } from "./registered.messages.ts";
 
 const dependencies = [providers.makeWorkbook, providers.registry];
 

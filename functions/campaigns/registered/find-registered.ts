@@ -1,9 +1,9 @@
 import type { CampaignYear } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
-import type { Viewer } from "../../frame/pure/frame.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import type { World } from "../../world.ts";
+import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import type { World } from "../../ports/deps.ts";
 
 /** The year that somebody looks at, and whose units the viewer may see there. */
 type Found = {

@@ -1,9 +1,9 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { titleNames } from "../aims.rules.ts";
-import { registeredWords } from "./registered.words.ts";
+import { registeredWords } from "./registered.messages.ts";
 
 /** The units of an alliance. */
 type UnitsOf = { readonly alliance: string; readonly pledges: readonly Pledge[] };

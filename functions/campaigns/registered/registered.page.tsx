@@ -1,16 +1,16 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dayOf, longDate, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { lateWords } from "../late/late.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { lateWords } from "../late/late.messages.ts";
 import { targetText, titleNames } from "../aims.rules.ts";
-import { registeredWords } from "./registered.words.ts";
+import { registeredWords } from "./registered.messages.ts";
 
 /** An alliance with its own pledge, and how many of its units have signed. */
 export type AllianceRow = {

@@ -1,10 +1,10 @@
 import type { CampaignYear } from "../../../schemas/pledge.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { findRegistered } from "./find-registered.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
 

@@ -1,7 +1,7 @@
 import type { AmendingAct } from "../../../schemas/nomination.ts";
 import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { CheckboxGroup, RadioGroup } from "../../frame/parts/choices.tsx";
+import { Button } from "../../platform/components/button.tsx";
+import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
@@ -9,12 +9,12 @@ import {
   SelectField,
   TextArea,
   TextField,
-} from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { CurrentLine } from "../awardee-lines.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
-import { amendWords } from "./amend.words.ts";
+import { amendWords } from "./amend.messages.ts";
 import type { AmendError, TypedAmendment } from "./read-amend-form.rules.ts";
 
 /** What the pages of an amendment share. */

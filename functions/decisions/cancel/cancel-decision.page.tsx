@@ -1,11 +1,11 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextArea } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { nameOfDecision } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "../follow/decision.words.ts";
+import { oneDecisionWords } from "../follow/decision.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -10,7 +10,7 @@ import {
   decisionNumber,
   verifyPath,
   yearOf,
-} from "../../nominations/number.rules.ts";
+} from "../../../schemas/rules/decision-number.rules.ts";
 import { currentLines } from "../awardee-lines.rules.ts";
 import { signatureBlock } from "../signer.rules.ts";
 

@@ -1,12 +1,12 @@
 import { Id } from "../../../schemas/primitives.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden, NotFound } from "../../frame/pure/errors.ts";
-import { fileSlug } from "../../frame/pure/file-name.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { pdf, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import { fileSlug } from "../../platform/pure/file-name.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { pdf, type Reply } from "../../platform/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
 import { certificatesPaper } from "./certificates-paper.rules.ts";
 

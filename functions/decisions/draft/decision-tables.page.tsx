@@ -1,20 +1,20 @@
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { SelectField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { type ShapeName, StateTag } from "../../frame/parts/state-tag.tsx";
-import { dateAndTime, dayOf, longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField } from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
+import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
 import { counted } from "../../nominations/letter/grant.rules.ts";
-import { decisionNumber } from "../../nominations/number.rules.ts";
+import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
 import { nameOfDecision, whyCancelled } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "../follow/decision.words.ts";
+import { oneDecisionWords } from "../follow/decision.messages.ts";
 import { signerInWords } from "../signer.rules.ts";
 import { standingOf, stillHonoured } from "../standing.rules.ts";
-import { decisionWords } from "./decisions.words.ts";
+import { decisionWords } from "./decisions.messages.ts";
 
 type Props = {
   readonly frame: Frame;

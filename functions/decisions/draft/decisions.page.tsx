@@ -3,13 +3,13 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { counted } from "../../nominations/letter/grant.rules.ts";
 import { DecisionTables } from "./decision-tables.page.tsx";
-import { decisionWords } from "./decisions.words.ts";
+import { decisionWords } from "./decisions.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -8,16 +8,16 @@ import {
   type Nomination,
 } from "../../../schemas/nomination.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden, InvalidInput, StaleWrite } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden, InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { startDecision } from "./start-decision.ts";
 import { undecidedFrom } from "./undecided-from.ts";
 

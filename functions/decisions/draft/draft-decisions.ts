@@ -4,15 +4,15 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { step } from "../../frame/step.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { step } from "../../platform/step.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { finalResults } from "../../votes/results.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { type NewDecision, startDecision } from "./start-decision.ts";
 
 const dependencies = [

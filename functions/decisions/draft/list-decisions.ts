@@ -1,13 +1,13 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { DecisionsPage, type Group } from "./decisions.page.tsx";
 import { undecidedFrom, type Undecided } from "./undecided-from.ts";
 

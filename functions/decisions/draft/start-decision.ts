@@ -1,8 +1,8 @@
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { dueAfter, secondsFor } from "../../frame/pure/working-days.ts";
-import type { World } from "../../world.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { dueAfter, secondsFor } from "../../../schemas/values/working-days.ts";
+import type { World } from "../../ports/deps.ts";
 
 /** A decision before anybody was asked to sign it. */
 export type NewDecision = Pick<

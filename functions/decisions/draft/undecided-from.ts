@@ -1,8 +1,9 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { after } from "../../frame/pure/dates.ts";
-import type { Page, World } from "../../world.ts";
+import { after } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
+import type { Page } from "../../ports/paging.ts";
 
 /** A nomination to be decided; `before` is the decision that followed a council's vote and was cancelled, or went without it. */
 export type Undecided = {

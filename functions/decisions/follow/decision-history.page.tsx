@@ -1,9 +1,9 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { Timeline, type TimelineItem } from "../../frame/parts/timeline.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { decisionNumber } from "../../nominations/number.rules.ts";
+import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
 import { whyCancelled } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "./decision.words.ts";
+import { oneDecisionWords } from "./decision.messages.ts";
 
 type Props = { readonly frame: Frame; readonly decision: Decision };
 

@@ -1,21 +1,25 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { LinkList } from "../../frame/parts/link-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { counted } from "../../nominations/letter/grant.rules.ts";
-import { decisionNumber, verifyPath, yearOf } from "../../nominations/number.rules.ts";
+import {
+  decisionNumber,
+  verifyPath,
+  yearOf,
+} from "../../../schemas/rules/decision-number.rules.ts";
 import type { CurrentLine } from "../awardee-lines.rules.ts";
 import { nameOfDecision } from "../decision-names.rules.ts";
-import { decisionWords } from "../draft/decisions.words.ts";
+import { decisionWords } from "../draft/decisions.messages.ts";
 import { standingOf, whyNotAmend } from "../standing.rules.ts";
 import { DecisionHistory } from "./decision-history.page.tsx";
-import { oneDecisionWords } from "./decision.words.ts";
+import { oneDecisionWords } from "./decision.messages.ts";
 
 /** What the desk has just done, told once. */
 export type DecisionSaid = "before" | "reminded" | "drafted" | "cancelled" | "changed";

@@ -1,12 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { newestMails } from "../../frame/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { newestMails } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { askingSigner } from "../ask-signer.ts";
 import { findDecision } from "../find-decision.ts";
 

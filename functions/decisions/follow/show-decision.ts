@@ -1,10 +1,10 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { signersOf } from "../ask-signer.ts";
 import { currentLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";

@@ -1,13 +1,14 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { decisionNumber } from "../../nominations/number.rules.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
 import { toOfficers } from "../../nominations/tell-people.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { awardAmended } from "../decision.mails.ts";
 import { noteDecision } from "../listed-nominations.ts";
 import { signerOf } from "../signer.rules.ts";
-import { markOf, type NumberedDecision, pastAwardOf } from "../standing.rules.ts";
+import { markOf } from "../standing.rules.ts";
+import { type NumberedDecision, pastAwardOf } from "../../../schemas/rules/issued-award.rules.ts";
 
 /**
  * Makes an issued amendment take effect: the amended decision names it and is free for another one,

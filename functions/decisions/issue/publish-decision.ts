@@ -2,18 +2,18 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { IllegalMove, NotFound, Unavailable } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { step } from "../../platform/step.ts";
 import { answerStage } from "../../nominations/answer-stage.ts";
-import { decisionNumber } from "../../nominations/number.rules.ts";
-import type { World } from "../../world.ts";
+import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import type { World } from "../../ports/deps.ts";
 import { notIssued, published } from "../decision.mails.ts";
 import { signerOf } from "../signer.rules.ts";
-import { type NumberedDecision, pastAwardOf } from "../standing.rules.ts";
+import { type NumberedDecision, pastAwardOf } from "../../../schemas/rules/issued-award.rules.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
 const dependencies = [

@@ -1,14 +1,14 @@
 import type { ScannedCode } from "../../../schemas/papers/paper.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dayInWords } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dayInWords } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { decisionOf } from "./passport.rules.ts";
-import { passportWords } from "./passport.words.ts";
+import { passportWords } from "./passport.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,6 +1,6 @@
 import type { PastAward } from "../../../schemas/registry.ts";
-import { citedPath } from "../../nominations/number.rules.ts";
-import { dayInWords } from "../../frame/pure/dates.ts";
+import { citedPath } from "../../../schemas/rules/decision-number.rules.ts";
+import { dayInWords } from "../../../schemas/values/dates.ts";
 
 /** The decision behind an award: as it is cited, and where anybody may check one that was issued here. */
 export const decisionOf = ({

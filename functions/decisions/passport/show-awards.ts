@@ -1,12 +1,12 @@
 import { Slug } from "../../../schemas/primitives.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { pastAwardsOf, readLines } from "../../nominations/past-awards.ts";
-import { lineOf } from "../../nominations/past-awards.rules.ts";
+import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
 import { PassportPage } from "./passport.page.tsx";
 
 const dependencies = [providers.clock, providers.drawCode, providers.publicUrl, providers.registry];

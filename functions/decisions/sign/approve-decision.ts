@@ -1,10 +1,10 @@
 import type { Approval, Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/link.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { followLink, type DeadReason, type LinkWorld } from "../../frame/links/follow-link.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { followLink, type DeadReason, type LinkWorld } from "../../auth/follow-link.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { signingSeat } from "../ask-signer.ts";
 import { resumeDecision } from "../end-decision.ts";
 import { ownAwardees } from "../own-awardees.ts";

@@ -1,11 +1,11 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { secondsBetween } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { atWork, dueAfter } from "../../frame/pure/working-days.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { atWork, dueAfter } from "../../../schemas/values/working-days.ts";
+import { step } from "../../platform/step.ts";
 import { askingSigner } from "../ask-signer.ts";
 import { cancelIfNobodyLeft } from "../end-decision.ts";
 import { frozenIn } from "../listed-nominations.ts";

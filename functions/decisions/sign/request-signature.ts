@@ -1,8 +1,8 @@
 import { Parked, RequestSignatureInput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { step } from "../../platform/step.ts";
 import { askingSigner } from "../ask-signer.ts";
 
 const dependencies = [

@@ -1,10 +1,10 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { pdf, seeOther, show, type Reply } from "../../frame/reply.ts";
-import { LinkProblemPage } from "../../frame/links/link-problem.page.tsx";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { pdf, seeOther, show, type Reply } from "../../platform/reply.ts";
+import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
 import { composeDecision } from "../compose-decision.ts";
 import { followSignLink, signerBy } from "./approve-decision.ts";
 

@@ -1,6 +1,6 @@
 import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
 import type { Digest } from "../../../schemas/primitives.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 
 /** The parts of a draft that a signer is told of by name when they change. */
 export type DraftPart = "list" | "bases" | "head" | "signature" | "recipients";

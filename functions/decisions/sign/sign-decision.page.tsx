@@ -1,25 +1,29 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { untickedError } from "../../frame/parts/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { untickedError } from "../../platform/components/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import {
   askingForPasskey,
   type AskedProof,
   PasskeyFields,
   PasskeyRefused,
-} from "../../frame/parts/passkey-fields.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+} from "../../platform/components/passkey-fields.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { counted } from "../../nominations/letter/grant.rules.ts";
-import { decisionNumber, verifyPath, yearOf } from "../../nominations/number.rules.ts";
+import {
+  decisionNumber,
+  verifyPath,
+  yearOf,
+} from "../../../schemas/rules/decision-number.rules.ts";
 import { nameOfDecision } from "../decision-names.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
 import type { DraftPart } from "./shown-draft.rules.ts";
-import { signWords } from "./sign.words.ts";
+import { signWords } from "./sign.messages.ts";
 
 type Props = {
   readonly frame: Frame;

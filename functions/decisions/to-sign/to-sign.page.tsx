@@ -1,16 +1,16 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import type { Unreached } from "../../frame/mails/unreached.rules.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import type { Unreached } from "../../platform/mails/unreached.rules.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { counted } from "../../nominations/letter/grant.rules.ts";
 import { nameOfDecision } from "../decision-names.rules.ts";
-import { toSignWords } from "./to-sign.words.ts";
+import { toSignWords } from "./to-sign.messages.ts";
 
 /** What became of the wish for another mail. */
 export const toSignSaid = ["sent", "nobody", "gone"] as const;

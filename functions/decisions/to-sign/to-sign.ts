@@ -1,12 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { askingSigner, signingSeat } from "../ask-signer.ts";
 import { ToSignPage, toSignSaid } from "./to-sign.page.tsx";
 

@@ -1,5 +1,9 @@
 import type { Decision, IssuedFile } from "../../../schemas/decision.ts";
-import { decisionNumber, verifyPath, yearOf } from "../../nominations/number.rules.ts";
+import {
+  decisionNumber,
+  verifyPath,
+  yearOf,
+} from "../../../schemas/rules/decision-number.rules.ts";
 import type { Related } from "./published-facts.rules.ts";
 
 /** What is known of a visitor's file: its SHA-256, and that of as many bytes as the issued file has. */

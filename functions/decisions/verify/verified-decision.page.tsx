@@ -1,15 +1,15 @@
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { longDate, shortDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { amendmentWords } from "../../nominations/follow/nomination.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { amendmentWords } from "../../nominations/follow/nomination.messages.ts";
 import type { Compared } from "./compared-file.rules.ts";
 import type { Published, PublishedFacts } from "./published-facts.rules.ts";
 import { CompareForm, scriptFor } from "./verify-form.page.tsx";
-import { verifyWords } from "./verify.words.ts";
+import { verifyWords } from "./verify.messages.ts";
 
 type Props = Published & {
   readonly frame: Frame;

@@ -1,17 +1,17 @@
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import {
   described,
   ErrorSummary,
   Field,
   type FieldError,
   TextField,
-} from "../../frame/parts/field.tsx";
-import { HelpLine } from "../../frame/parts/help-line.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { decisionNumber } from "../../nominations/number.rules.ts";
-import { verifyWords } from "./verify.words.ts";
+} from "../../platform/components/field.tsx";
+import { HelpLine } from "../../platform/components/help-line.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { verifyWords } from "./verify.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,11 +1,11 @@
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind } from "../../../schemas/stage.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import { lacksCluster } from "../../alliances/cluster.rules.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { deskWords } from "./desk.words.ts";
-import { stallWords } from "./stalls.words.ts";
+import { deskWords } from "./desk.messages.ts";
+import { stallWords } from "./stalls.messages.ts";
 
 /** Where a nomination stands, in words. */
 export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {

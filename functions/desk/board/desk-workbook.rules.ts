@@ -1,12 +1,12 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Sheet } from "../../../schemas/papers/workbook.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import { freezeWords } from "../../nominations/freeze.words.ts";
+import { freezeWords } from "../../nominations/freeze.messages.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { stageTitle, troublesOf } from "./desk-row.rules.ts";
-import { deskWords } from "./desk.words.ts";
+import { deskWords } from "./desk.messages.ts";
 
 /** The desk's list as one table. */
 export const deskTable = (rows: readonly DeskRow[], language: Language): Omit<Sheet, "notes"> => {

@@ -6,21 +6,26 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
 import { nameOfDecision } from "../../decisions/decision-names.rules.ts";
-import { oneDecisionWords } from "../../decisions/follow/decision.words.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { CheckboxField, HiddenNonce, SelectField, TextField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
-import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { oneDecisionWords } from "../../decisions/follow/decision.messages.ts";
+import { Button } from "../../platform/components/button.tsx";
+import {
+  CheckboxField,
+  HiddenNonce,
+  SelectField,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { RemindedToday } from "../../nominations/reminded.page.tsx";
 import type { DeskRow } from "../desk.rules.ts";
 import { Stalled } from "./stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
 import { DeskTable } from "./desk-table.page.tsx";
-import { deskWords } from "./desk.words.ts";
+import { deskWords } from "./desk.messages.ts";
 
 /** What the desk has just done, told on the list. */
 export const deskSaid = ["reminded", "reassigned", "changed", "several", "none"] as const;

@@ -1,17 +1,17 @@
-import * as providers from "../../adapters/real-world.ts";
-import { inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { csvOf } from "../../frame/pure/csv.ts";
-import { dateAndTime, dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { csv, spreadsheet, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { csvOf } from "../../platform/pure/csv.ts";
+import { dateAndTime, dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { csv, spreadsheet, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { rowsOf } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { readDeskFilter } from "./desk-filter.rules.ts";
 import { deskTable } from "./desk-workbook.rules.ts";
-import { deskWords } from "./desk.words.ts";
+import { deskWords } from "./desk.messages.ts";
 import { openOnes } from "./list-desk.ts";
 import { withStalls } from "./stalled-rows.ts";
 

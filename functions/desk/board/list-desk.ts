@@ -1,6 +1,7 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { Page, World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
+import type { Page } from "../../ports/paging.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { rowsOf } from "../desk-rows.ts";
 import { fitsDeskFilter, isFiltered, seatsNamed, type DeskFilter } from "./desk-filter.rules.ts";

@@ -1,6 +1,6 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Stall } from "../../../schemas/stage.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { rowsOf } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { seenAs, type StalledRow } from "../stall.rules.ts";

@@ -1,16 +1,16 @@
 import type { SessionHead } from "../../../schemas/session.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
 import { formIdOf } from "../../nominations/follow/desk-acts.rules.ts";
 import { reasonOf, sinceWhen } from "./desk-row.rules.ts";
 import { Acts, Nominee } from "./desk-table.page.tsx";
-import { deskWords } from "./desk.words.ts";
+import { deskWords } from "./desk.messages.ts";
 import type { StalledRow } from "../stall.rules.ts";
-import { stallWords } from "./stalls.words.ts";
+import { stallWords } from "./stalls.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,22 +1,27 @@
 import { FreezeKind, FreezeOutcome } from "../../../schemas/freeze.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, type FieldError, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  TextArea,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { FreezeFacts } from "../../nominations/freeze-facts.page.tsx";
 import { freezeOf } from "../../nominations/freeze.rules.ts";
-import { freezeWords } from "../../nominations/freeze.words.ts";
+import { freezeWords } from "../../nominations/freeze.messages.ts";
 import {
   type FreezeActName,
   type FreezeError,
   longestPaper,
   type TypedFreeze,
 } from "./freeze.rules.ts";
-import { freezeFormWords } from "./freeze.words.ts";
+import { freezeFormWords } from "./freeze.messages.ts";
 
 type Props = {
   readonly frame: Frame;

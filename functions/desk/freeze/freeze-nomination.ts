@@ -2,18 +2,18 @@ import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden, InvalidInput } from "../../frame/pure/errors.ts";
-import { freezeSeat } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden, InvalidInput } from "../../platform/pure/errors.ts";
+import { freezeSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { toDesk, toHolders, toOfficers } from "../../nominations/tell-people.ts";
 import { tellHolders } from "../../nominations/tell-today.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
 import {
   frozenInDraft,

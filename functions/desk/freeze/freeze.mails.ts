@@ -1,7 +1,7 @@
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { Block } from "../../frame/mails/letter.ts";
+import type { Block } from "../../platform/mails/letter.ts";
 import {
   dueDay,
   factsOf,

@@ -4,7 +4,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Instant, Line, type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
 import { citationsIn, citedNumber } from "../../nominations/describe/citations.rules.ts";
 import { goingOn } from "../../nominations/freeze.rules.ts";
 

@@ -4,9 +4,9 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { decisionOver } from "../../decisions/listed-nominations.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
-import type { World } from "../../world.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { World } from "../../ports/deps.ts";
 import { actedSince, type FreezeAct, marked } from "./freeze.rules.ts";
 
 /** Which act, by whom, on a form that was shown when the nomination had so many events. */

@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { formIdOf, mayReassign } from "../../nominations/follow/desk-acts.rules.ts";
 import { backToDesk } from "../desk.rules.ts";
 import { giveReview, reviewingSeats } from "../give-review.ts";

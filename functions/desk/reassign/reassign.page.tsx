@@ -1,13 +1,13 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { formIdOf } from "../../nominations/follow/desk-acts.rules.ts";
 import { GiveTo } from "../give-to.page.tsx";
-import { giveToWords } from "../give-to.words.ts";
+import { giveToWords } from "../give-to.messages.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
-import { reassignWords } from "./reassign.words.ts";
+import { reassignWords } from "./reassign.messages.ts";
 
 type Props = {
   readonly frame: Frame;

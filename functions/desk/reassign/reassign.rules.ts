@@ -3,7 +3,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { Line, type Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { lateDue } from "../../frame/pure/working-days.ts";
+import { lateDue } from "../../../schemas/values/working-days.ts";
 
 /** A seat that may take a review over, as a choice of the form. */
 export type SeatChoice = {

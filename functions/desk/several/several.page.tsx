@@ -1,17 +1,17 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ErrorSummary } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { GiveTo } from "../give-to.page.tsx";
-import { giveToWords } from "../give-to.words.ts";
+import { giveToWords } from "../give-to.messages.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";
 import { chosenAs, type Chosen, fitsAct, type SeveralAct, severalActs } from "./several.rules.ts";
-import { severalWords } from "./several.words.ts";
+import { severalWords } from "./several.messages.ts";
 
 type Wrong = "act" | "reason" | "to";
 

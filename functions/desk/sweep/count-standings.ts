@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PlaceInList, World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
+import type { PlaceInList } from "../../ports/paging.ts";
 import { type Counted, countedBefore, countMore } from "../waiting.rules.ts";
 
 /**

@@ -1,13 +1,13 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, PersonRole } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dayBefore, dayOf, inForce } from "../../frame/pure/dates.ts";
-import { IllegalMove } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { heirsOn } from "../../alliances/mergers.rules.ts";
-import { lineOf } from "../../nominations/past-awards.rules.ts";
+import { dayBefore, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { heirsOn } from "../../../schemas/rules/successors.rules.ts";
+import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
 import { askingForReviewer } from "../../nominations/tell-people.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { reassigned } from "../reassign/reassign.rules.ts";
 import { seatMerged } from "./merged.mails.ts";
 import {

@@ -3,11 +3,11 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { cancelIfNobodyLeft, resumeDecision } from "../../decisions/end-decision.ts";
-import { secondsBetween } from "../../frame/pure/dates.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { secondsFor } from "../../frame/pure/working-days.ts";
-import type { World } from "../../world.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { secondsFor } from "../../../schemas/values/working-days.ts";
+import type { World } from "../../ports/deps.ts";
 import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 /**

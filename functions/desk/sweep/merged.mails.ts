@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
-import { letter } from "../../frame/mails/letter.ts";
-import { shortDate } from "../../frame/pure/dates.ts";
+import { letter } from "../../platform/mails/letter.ts";
+import { shortDate } from "../../../schemas/values/dates.ts";
 import type { MovedSeat } from "./mergers.rules.ts";
 
 const roles: Partial<Record<RoleName, string>> = {

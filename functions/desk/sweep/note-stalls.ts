@@ -1,12 +1,12 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { unreachedBy } from "../../frame/mails/unreached.rules.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
+import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
 import { missingForQuorum } from "../../votes/unreached.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { mayRemind, nobodyMayReview, seatKey } from "../desk.rules.ts";
 import { isToldAnew, type ShortSession, type Standing, stallOf } from "../stall.rules.ts";
 

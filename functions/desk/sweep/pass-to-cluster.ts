@@ -1,9 +1,9 @@
 import type { Cluster, Seat } from "../../../schemas/registry.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
-import { clusterSeat } from "../../alliances/cluster.rules.ts";
-import type { World } from "../../world.ts";
+import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import type { World } from "../../ports/deps.ts";
 import { mayRemind, seatKey } from "../desk.rules.ts";
 import type { Standing } from "../heal-nomination.ts";
 

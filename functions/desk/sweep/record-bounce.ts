@@ -1,9 +1,9 @@
 import { RecordBounceInput, RecordBounceOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { step } from "../../frame/step.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { step } from "../../platform/step.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { World } from "../../ports/deps.ts";
 
 const dependencies = [providers.clock, providers.mailRecords, providers.nominations];
 

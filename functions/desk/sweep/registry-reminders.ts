@@ -1,10 +1,10 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { askAlliances } from "../../campaigns/ask-alliances.ts";
-import { dayOf, endOfDay } from "../../frame/pure/dates.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { isWorkingHour, workingDaysBetween } from "../../frame/pure/working-days.ts";
-import type { World } from "../../world.ts";
+import { dayOf, endOfDay } from "../../../schemas/values/dates.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import type { World } from "../../ports/deps.ts";
 import { askKeepers } from "../ask-keepers.ts";
 import { settleUnit } from "../settle-unit.ts";
 import type { SweepSteps } from "./sweep-steps.ts";

@@ -1,11 +1,11 @@
 import type { NewLink } from "../../../schemas/link.ts";
 import type { Mail } from "../../../schemas/mail.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { mayEdit } from "../../nominations/editing.rules.ts";
 import { questionsIn } from "../../nominations/ask/questions.rules.ts";
 import { reviewingSeats, waitsFor } from "../../nominations/waits-for.ts";
 import { totalOf } from "../../nominations/scores/scores.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 
 type Knowing = Pick<
   World,

@@ -1,6 +1,6 @@
-import { log } from "../../frame/logger.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { reportFailure } from "../../frame/report-failure.ts";
+import { log } from "../../platform/logger.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
 
 /** Runs the steps of one sweep so that a failure in one does not stop the others. */
 export type SweepSteps = {

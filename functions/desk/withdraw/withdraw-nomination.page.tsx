@@ -1,12 +1,12 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { dossierWords } from "../../nominations/dossier.words.ts";
-import { nominationWords } from "../../nominations/follow/nomination.words.ts";
-import { withdrawWords } from "./withdraw.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { dossierWords } from "../../nominations/dossier.messages.ts";
+import { nominationWords } from "../../nominations/follow/nomination.messages.ts";
+import { withdrawWords } from "./withdraw.messages.ts";
 
 type Props = {
   readonly frame: Frame;

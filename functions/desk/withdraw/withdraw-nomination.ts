@@ -4,18 +4,18 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import * as providers from "../../adapters/real-world.ts";
+import * as providers from "../../adapters/providers.ts";
 import { cancelIfNobodyLeft } from "../../decisions/end-decision.ts";
 import { decisionOver } from "../../decisions/listed-nominations.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { answerStage, resumeAnswered } from "../../nominations/answer-stage.ts";
 import { findEditable } from "../../nominations/find-nomination.ts";
-import { reportFailure } from "../../frame/report-failure.ts";
-import type { World } from "../../world.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
+import type { World } from "../../ports/deps.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
 const dependencies = [

@@ -1,8 +1,8 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Prose } from "../../../schemas/primitives.ts";
-import type { Visit } from "../../frame/page.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import type { Visit } from "../../platform/page.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { questionsIn, type Whom } from "./questions.rules.ts";
 import { AnswerPage } from "./answer.page.tsx";
 import type { Asking } from "./ask-unit.ts";

@@ -1,16 +1,16 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { ConsultedList } from "../questions.page.tsx";
 import { type Consulted, type TypedAnswer, verdicts } from "./offices.rules.ts";
-import { officeWords } from "./offices.words.ts";
+import { officeWords } from "./offices.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,15 +1,15 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { followLink } from "../../frame/links/follow-link.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { followLink } from "../../auth/follow-link.ts";
 import { toAsker } from "./answer-asked.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
 import { answerErrors, consultedIn, typedAnswer } from "./offices.rules.ts";
-import { officeWords } from "./offices.words.ts";
+import { officeWords } from "./offices.messages.ts";
 import { say } from "./say.ts";
 
 const dependencies = [

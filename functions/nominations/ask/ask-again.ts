@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { type Asking, askingUnit } from "./ask-unit.ts";
 import { askingOffice } from "./ask-office.ts";
 import { unansweredIn } from "./offices.rules.ts";

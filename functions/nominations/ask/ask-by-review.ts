@@ -1,10 +1,10 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import type { Reply } from "../../frame/reply.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import type { Reply } from "../../platform/reply.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { followOne, openedBy } from "../follow-review-link.ts";
 import { recusals } from "../recusals.ts";
 import { outdated } from "../waiting/waiting.rules.ts";

@@ -1,13 +1,13 @@
 import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { ConsultedList } from "../questions.page.tsx";
 import type { Consulted, OfficeError, TypedOffice } from "./offices.rules.ts";
-import { officeWords } from "./offices.words.ts";
+import { officeWords } from "./offices.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -2,12 +2,12 @@ import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { NewLink } from "../../../schemas/link.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Visit } from "../../frame/page.ts";
-import { after, dayOf } from "../../frame/pure/dates.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { dueAfter, morningBefore } from "../../frame/pure/working-days.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import type { Visit } from "../../platform/page.ts";
+import { after, dayOf } from "../../../schemas/values/dates.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { dueAfter, morningBefore } from "../../../schemas/values/working-days.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { AskOfficePage } from "./ask-office.page.tsx";
 import { type Asking, askUnit } from "./ask-unit.ts";
 import {

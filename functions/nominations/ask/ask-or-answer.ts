@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { keeperSeat, ownerSeat } from "../../frame/pure/permissions.ts";
-import type { Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { keeperSeat, ownerSeat } from "../../platform/pure/permissions.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { findReadable } from "../find-nomination.ts";
 import { answerAsked } from "./answer-asked.ts";
 import { askSomebody } from "./ask-office.ts";

@@ -1,11 +1,11 @@
 import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Prose } from "../../../schemas/primitives.ts";
-import type { Visit } from "../../frame/page.ts";
-import { after } from "../../frame/pure/dates.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import type { Visit } from "../../platform/page.ts";
+import { after } from "../../../schemas/values/dates.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { questionsIn } from "./questions.rules.ts";
 import { toHolders } from "../tell-people.ts";
 import { AskPage } from "./ask.page.tsx";

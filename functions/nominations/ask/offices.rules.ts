@@ -3,8 +3,8 @@ import type { NominationEvent } from "../../../schemas/event.ts";
 import { Email, type Instant, Line, LocalDate, Prose } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { after, dayOf, endOfDay } from "../../frame/pure/dates.ts";
-import { maybeOnePerson } from "../../frame/pure/same-person.ts";
+import { after, dayOf, endOfDay } from "../../../schemas/values/dates.ts";
+import { maybeOnePerson } from "../../platform/pure/same-person.ts";
 import { type Question, questionsIn } from "./questions.rules.ts";
 
 /** What an office can say of a nominee. */

@@ -1,6 +1,6 @@
 import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { dayOf, longDate, shortDate } from "../../frame/pure/dates.ts";
+import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
 import {
   awardName,
   dueDay,

@@ -3,10 +3,10 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
-import type { World } from "../../world.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { World } from "../../ports/deps.ts";
 import { type Question, questionsIn, type Whom } from "./questions.rules.ts";
 
 /** Who speaks, and for which body. */

@@ -1,5 +1,5 @@
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
 import { nominatedIn } from "../nominated-in.ts";
 import { awardHistories } from "../past-awards.ts";
 import { pledgeObstacles } from "../../campaigns/pledged.ts";

@@ -2,17 +2,17 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { papersMissing, type SlotEntry } from "../checklist.rules.ts";
-import { dossierWords } from "../dossier.words.ts";
-import { amendedBy, endedToday } from "../follow/nomination.words.ts";
-import { listWords } from "../list/list.words.ts";
-import { bySheetWords } from "./by-sheet.words.ts";
+import { dossierWords } from "../dossier.messages.ts";
+import { amendedBy, endedToday } from "../follow/nomination.messages.ts";
+import { listWords } from "../list/list.messages.ts";
+import { bySheetWords } from "./by-sheet.messages.ts";
 import type { Purpose } from "./check-people.rules.ts";
 
 type Props = {

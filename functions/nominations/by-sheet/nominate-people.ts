@@ -1,10 +1,10 @@
 import type { ListedPerson } from "../../../schemas/people-list.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { papersMissing } from "../checklist.rules.ts";
 import { findPeopleList } from "../find-people-list.ts";
 import { listPapers, nominationOf } from "./people-list.rules.ts";

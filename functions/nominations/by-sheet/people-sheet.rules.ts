@@ -1,7 +1,7 @@
 import type { NominationDetails } from "../../../schemas/nomination.ts";
 import type { ListedPerson } from "../../../schemas/people-list.ts";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import { type FilledRow, rowsBelowHeads, unguarded } from "../../frame/pure/rows-below-heads.ts";
+import { type FilledRow, rowsBelowHeads, unguarded } from "../../platform/pure/rows-below-heads.ts";
 import { type DetailError, readDetails } from "../describe/details.rules.ts";
 import type { DetailField } from "../editing.rules.ts";
 

@@ -1,5 +1,5 @@
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { peopleSheet } from "./by-sheet.words.ts";
+import { peopleSheet } from "./by-sheet.messages.ts";
 import { peopleColumns } from "./people-sheet.rules.ts";
 
 /** The list to be filled in, with a guide. */

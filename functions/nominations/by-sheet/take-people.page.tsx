@@ -1,15 +1,15 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { ErrorSummary, HiddenNonce, SelectField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SpreadsheetField, WrongCells } from "../../frame/parts/spreadsheet.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { spreadsheetWords } from "../../frame/words/spreadsheet.words.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { ErrorSummary, HiddenNonce, SelectField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SpreadsheetField, WrongCells } from "../../platform/components/spreadsheet.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { spreadsheetWords } from "../../platform/messages/spreadsheet.messages.ts";
 import type { Obstacle } from "../start/eligibility.rules.ts";
-import { obstacleSentence, startWords } from "../start/start.words.ts";
-import { bySheetWords, personProblemSentence } from "./by-sheet.words.ts";
+import { obstacleSentence, startWords } from "../start/start.messages.ts";
+import { bySheetWords, personProblemSentence } from "./by-sheet.messages.ts";
 import type { Purpose, WrongCell } from "./check-people.rules.ts";
 
 type Props = Purpose & {

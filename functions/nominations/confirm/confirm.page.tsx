@@ -2,17 +2,22 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { FactName } from "../../../schemas/writing.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ErrorSummary, type FieldError, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  HiddenNonce,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { Fact } from "./writing.rules.ts";
-import { writingWords } from "./writing.words.ts";
+import { writingWords } from "./writing.messages.ts";
 import type { FactAnswer } from "./confirm.rules.ts";
-import { confirmWords } from "./confirm.words.ts";
+import { confirmWords } from "./confirm.messages.ts";
 import { DossierFiles } from "../dossier-parts.page.tsx";
 
 type Props = {

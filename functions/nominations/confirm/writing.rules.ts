@@ -1,7 +1,7 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { FactName, type Writing } from "../../../schemas/writing.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 
 /** One fact of a dossier as it is now, and what the cooperative has said of it. */
 export type Fact = {

@@ -1,6 +1,6 @@
 import { regulations, type Regulation } from "../../../schemas/catalogue/regulations.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { inForce } from "../../frame/pure/dates.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
 
 /** A cited document that is not in force, has another date, or is given two. */
 export type DoubtfulCitation = {

@@ -1,24 +1,24 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { isDrawn } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
+import { Button } from "../../platform/components/button.tsx";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
   HiddenNonce,
   TextArea,
   TextField,
-} from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { DoubtNotice, ReturnedFor } from "../dossier-parts.page.tsx";
-import { dossierWords, fieldLabel } from "../dossier.words.ts";
+import { dossierWords, fieldLabel } from "../dossier.messages.ts";
 import type { DetailField } from "../editing.rules.ts";
 import type { Doubt } from "./doubts.rules.ts";
-import { describeWords } from "./describe.words.ts";
+import { describeWords } from "./describe.messages.ts";
 import { longestDetails } from "./details.rules.ts";
 import type { Part } from "./parts.rules.ts";
 import { type ReportProps, ReportFigures, ReportTexts } from "./report-fields.page.tsx";

@@ -1,7 +1,7 @@
 import type { Actor } from "../../../schemas/event.ts";
 import { type Nomination, NominationDetails } from "../../../schemas/nomination.ts";
 import { type Instant, Line, Prose } from "../../../schemas/primitives.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 import { type Changed, type DetailField, detailsOf, editableFields } from "../editing.rules.ts";
 
 /** Most letters of each field, as `NominationDetails` has them. */

@@ -1,7 +1,7 @@
 import type { Outline } from "../../../schemas/catalogue/outlines.ts";
 import type { NominationDetails } from "../../../schemas/nomination.ts";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 import type { DetailField } from "../editing.rules.ts";
 
 /** What is typed on one page. */

@@ -1,9 +1,9 @@
 import type { Figure, Outline } from "../../../schemas/catalogue/outlines.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { type FieldError, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { figureText, parseNumber, reportField } from "../../frame/pure/typed-numbers.ts";
-import { describeWords } from "./describe.words.ts";
+import { type FieldError, TextArea, TextField } from "../../platform/components/field.tsx";
+import { figureText, parseNumber, reportField } from "../../platform/pure/typed-numbers.ts";
+import { describeWords } from "./describe.messages.ts";
 import { figureField, reportedFigures } from "./reported-figures.rules.ts";
 
 /** The outline of a report and what was answered so far. */

@@ -2,7 +2,7 @@ import type { Outline, Question } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { figureText, numberInput } from "../../frame/pure/typed-numbers.ts";
+import { figureText, numberInput } from "../../platform/pure/typed-numbers.ts";
 import type { Part } from "./parts.rules.ts";
 import { figureField, reportedFigures, type ReportedFigure } from "./reported-figures.rules.ts";
 

@@ -4,13 +4,13 @@ import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Workers } from "../../../schemas/session.ts";
 import type { TypedFigure, TypedReport } from "../../../schemas/typed-report.ts";
-import { inForce } from "../../frame/pure/dates.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
 import {
   type AmbiguousNumber,
   parseNumber,
   readNumber,
   reportField,
-} from "../../frame/pure/typed-numbers.ts";
+} from "../../platform/pure/typed-numbers.ts";
 import { type DoubtfulFigure, doubtfulFigures } from "./figures.rules.ts";
 
 /** A figure of a report as numbers; money in millions of đồng. Undefined where nothing readable stands. */

@@ -1,7 +1,7 @@
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { ConsultedOffices, PublicObjections, QuestionList } from "../questions.page.tsx";
-import { questionWords } from "../ask/questions.words.ts";
+import { questionWords } from "../ask/questions.messages.ts";
 import { mustAnswer, type NominationView } from "./standing.rules.ts";
 
 /** Leads an officer to a question that waits for an answer. */

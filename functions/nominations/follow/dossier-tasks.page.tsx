@@ -1,8 +1,8 @@
 import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { TaskList, type Task } from "../../frame/parts/task-list.tsx";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import {
   askedHead,
   gapsOf,
@@ -13,12 +13,12 @@ import {
   slotPlace,
 } from "../checklist.rules.ts";
 import { answerPlace, type MissingAnswer } from "../describe/report.rules.ts";
-import { dossierWords } from "../dossier.words.ts";
-import { refusalWords } from "../papers/refusals.words.ts";
+import { dossierWords } from "../dossier.messages.ts";
+import { refusalWords } from "../papers/refusals.messages.ts";
 import { missingInReport } from "../report/report-papers.rules.ts";
-import { reportHint } from "../report/report.words.ts";
-import { scoreWords } from "../scores/scores.words.ts";
-import { nominationWords } from "./nomination.words.ts";
+import { reportHint } from "../report/report.messages.ts";
+import { scoreWords } from "../scores/scores.messages.ts";
+import { nominationWords } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
 
 /** What is left to do on a dossier, and the one next step. */

@@ -1,12 +1,12 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { PledgeFacts } from "../../campaigns/pledge-facts.page.tsx";
-import { pledgeWords } from "../../campaigns/pledge.words.ts";
+import { pledgeWords } from "../../campaigns/pledge.messages.ts";
 import { ScoreTable } from "../scores.page.tsx";
 import { totalOf } from "../scores/scores.rules.ts";
-import { scoreWords } from "../scores/scores.words.ts";
-import { dossierWords } from "../dossier.words.ts";
-import { nominationWords } from "./nomination.words.ts";
+import { scoreWords } from "../scores/scores.messages.ts";
+import { dossierWords } from "../dossier.messages.ts";
+import { nominationWords } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
 import { DossierFiles } from "../dossier-parts.page.tsx";
 

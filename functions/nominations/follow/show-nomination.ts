@@ -1,8 +1,8 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { deskSeat, ownerSeat, seatOf, writerSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { deskSeat, ownerSeat, seatOf, writerSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { remindedToday } from "../reminded-today.ts";
 import { readStanding } from "./read-standing.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";

@@ -1,11 +1,11 @@
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
-import { HolderLine } from "../../frame/parts/holder-line.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dayOf, longDate, shortDate } from "../../frame/pure/dates.ts";
-import { lacksCluster } from "../../alliances/cluster.rules.ts";
+import { HolderLine } from "../../platform/components/holder-line.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { citedPath, decisionNumber } from "../number.rules.ts";
-import { amendmentWords, nominationWords } from "./nomination.words.ts";
+import { citedPath, decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { amendmentWords, nominationWords } from "./nomination.messages.ts";
 import { mustAnswer, type NominationView } from "./standing.rules.ts";
 
 /** Where a nomination is: in one sentence, with whom, since when, until when, what comes next. */

@@ -5,7 +5,7 @@ import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { Consulted } from "../ask/offices.rules.ts";
 import type { Checklist } from "../checklist.rules.ts";
 import type { AnsweredObjection } from "../objections/objections.rules.ts";

@@ -6,13 +6,13 @@ import { FreezeKind, FreezeOutcome } from "../../../schemas/freeze.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { FactName } from "../../../schemas/writing.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import { verdictIn } from "../ask/offices.rules.ts";
-import { officeWords } from "../ask/offices.words.ts";
-import { freezeWords } from "../freeze.words.ts";
-import { writingWords } from "../confirm/writing.words.ts";
-import { refusalWords } from "../papers/refusals.words.ts";
-import { timelineWords } from "./timeline.words.ts";
+import { officeWords } from "../ask/offices.messages.ts";
+import { freezeWords } from "../freeze.messages.ts";
+import { writingWords } from "../confirm/writing.messages.ts";
+import { refusalWords } from "../papers/refusals.messages.ts";
+import { timelineWords } from "./timeline.messages.ts";
 
 /** Something that happened, told. */
 export type Told = {

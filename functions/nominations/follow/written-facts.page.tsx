@@ -1,9 +1,9 @@
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { type Task, TaskList } from "../../frame/parts/task-list.tsx";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import type { Fact } from "../confirm/writing.rules.ts";
-import { writingWords } from "../confirm/writing.words.ts";
-import { nominationWords } from "./nomination.words.ts";
+import { writingWords } from "../confirm/writing.messages.ts";
+import { nominationWords } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<

@@ -1,7 +1,7 @@
 import { regulations, type Regulation } from "../../../schemas/catalogue/regulations.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { dayInWords, inForce } from "../../frame/pure/dates.ts";
+import { dayInWords, inForce } from "../../../schemas/values/dates.ts";
 
 /** The body whose vote a decision rests on, the day of its count, and what was entered by hand of how it counts. */
 export type CouncilResult = {

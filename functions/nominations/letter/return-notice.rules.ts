@@ -7,10 +7,10 @@ import type { Nomination, ReturnReason } from "../../../schemas/nomination.ts";
 import type { PaperMode } from "../../../schemas/papers/paper.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { dayInWords, dayOf } from "../../frame/pure/dates.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
+import { dayInWords, dayOf } from "../../../schemas/values/dates.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
 import { granted } from "./grant.rules.ts";
-import { letterWords } from "./letter.words.ts";
+import { letterWords } from "./letter.messages.ts";
 
 /** What a notice of return is made of: records that do not change any more. */
 type ReturnFacts = {

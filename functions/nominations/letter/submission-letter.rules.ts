@@ -6,10 +6,10 @@ import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { dayOf, momentInWords } from "../../frame/pure/dates.ts";
+import { dayOf, momentInWords } from "../../../schemas/values/dates.ts";
 import { granted } from "./grant.rules.ts";
 import { regulationBases } from "./bases.rules.ts";
-import { letterWords } from "./letter.words.ts";
+import { letterWords } from "./letter.messages.ts";
 
 /** What the cooperative's letter is made of. */
 export type SubmissionFacts = {

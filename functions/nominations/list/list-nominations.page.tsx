@@ -1,17 +1,17 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { TaskList, type Task } from "../../frame/parts/task-list.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { amendedBy, endedToday } from "../follow/nomination.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { TaskList, type Task } from "../../platform/components/task-list.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { amendedBy, endedToday } from "../follow/nomination.messages.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { freezeWords } from "../freeze.words.ts";
+import { freezeWords } from "../freeze.messages.ts";
 import { UnlistedNotice } from "../unlisted.page.tsx";
-import { listWords } from "./list.words.ts";
+import { listWords } from "./list.messages.ts";
 import { type Registration, Registrations } from "./registrations.page.tsx";
 import { firstOfLists, listWith, type WorkOrder } from "./work-order.rules.ts";
 

@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { deskSeat, seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { deskSeat, seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
 import { awaitedNominations, ownNominations } from "./own-nominations.ts";
 import { ownRegistrations } from "./own-registrations.ts";

@@ -1,7 +1,8 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
-import type { Viewer } from "../../frame/pure/frame.ts";
-import type { Page, World } from "../../world.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import type { World } from "../../ports/deps.ts";
+import type { Page } from "../../ports/paging.ts";
 import { listWith } from "./work-order.rules.ts";
 
 /** What the organisations for which somebody is an officer have nominated, newest first; at first all that was returned. */

@@ -1,6 +1,6 @@
-import { dayOf } from "../../frame/pure/dates.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import type { World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import type { World } from "../../ports/deps.ts";
 import { registration } from "../../campaigns/pledge.rules.ts";
 import type { Registration } from "./registrations.page.tsx";
 

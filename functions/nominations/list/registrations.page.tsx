@@ -1,10 +1,10 @@
 import type { CampaignYear } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { listWords } from "./list.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { listWords } from "./list.messages.ts";
 
 /** A unit with a campaign's year for which it registers now, or has registered. */
 export type Registration = {

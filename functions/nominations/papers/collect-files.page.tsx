@@ -1,17 +1,17 @@
 import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type ShapeName, StateTag } from "../../frame/parts/state-tag.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { type EntryState, papersMissing, type SlotEntry } from "../checklist.rules.ts";
-import { dossierWords } from "../dossier.words.ts";
-import { reportWords } from "../report/report.words.ts";
+import { dossierWords } from "../dossier.messages.ts";
+import { reportWords } from "../report/report.messages.ts";
 import type { Awaited } from "./files.rules.ts";
-import { scoreWords } from "../scores/scores.words.ts";
-import { filesWords } from "./files.words.ts";
+import { scoreWords } from "../scores/scores.messages.ts";
+import { filesWords } from "./files.messages.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
 import { type SlotForm, SlotUploads } from "./slot-uploads.page.tsx";
 

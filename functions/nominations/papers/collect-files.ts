@@ -2,20 +2,20 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { slotEntries } from "../checklist.rules.ts";
 import { mayEdit } from "../editing.rules.ts";
 import { findEditable } from "../find-nomination.ts";
-import { reportHint } from "../report/report.words.ts";
+import { reportHint } from "../report/report.messages.ts";
 import { scaleFor } from "../scale-for.ts";
 import { afterEdit, editFiles } from "./files.rules.ts";
-import { filesWords } from "./files.words.ts";
+import { filesWords } from "./files.messages.ts";
 import { showPapers } from "./show-papers.ts";
 
 const dependencies = [

@@ -1,12 +1,12 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
 import { findPeopleList } from "../find-people-list.ts";
 import { listPapers } from "../by-sheet/people-list.rules.ts";
 import { afterEdit, editFiles } from "./files.rules.ts";
-import { filesWords } from "./files.words.ts";
+import { filesWords } from "./files.messages.ts";
 import { showPapers } from "./show-papers.ts";
 
 const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];

@@ -1,8 +1,8 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
 import { findPeopleList } from "../find-people-list.ts";
 
 const dependencies = [providers.files, providers.peopleLists];

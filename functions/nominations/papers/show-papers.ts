@@ -1,8 +1,8 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { SignedInVisit } from "../../frame/page.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import type { SignedInVisit } from "../../platform/page.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import type { SlotEntry } from "../checklist.rules.ts";
 import { CollectFilesPage, type PapersOf } from "./collect-files.page.tsx";
 import { awaitedFile, awaiting } from "./files.rules.ts";

@@ -1,13 +1,13 @@
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { FileList, FileRow } from "../../frame/parts/file-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { UploadForm } from "../../frame/parts/upload-form.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { UploadForm } from "../../platform/components/upload-form.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { RefusedFile, SlotEntry } from "../checklist.rules.ts";
 import { ReturnedFor } from "../dossier-parts.page.tsx";
-import { filesWords } from "./files.words.ts";
-import { refusalWords } from "./refusals.words.ts";
+import { filesWords } from "./files.messages.ts";
+import { refusalWords } from "./refusals.messages.ts";
 import type { SlotForm } from "./slot-uploads.page.tsx";
 
 type Props = {

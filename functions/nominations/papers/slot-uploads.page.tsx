@@ -1,9 +1,9 @@
 import { type Slot, slots } from "../../../schemas/catalogue/slots.ts";
 import { maxFilesPerDossier } from "../../../schemas/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { type StoreForm, UploadForm } from "../../frame/parts/upload-form.tsx";
+import { type StoreForm, UploadForm } from "../../platform/components/upload-form.tsx";
 import type { SlotEntry } from "../checklist.rules.ts";
-import { filesWords } from "./files.words.ts";
+import { filesWords } from "./files.messages.ts";
 import { maxFilesIn } from "./pages.rules.ts";
 
 /** A signed upload form of one slot. */

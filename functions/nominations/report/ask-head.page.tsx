@@ -3,18 +3,23 @@ import { type DrawnSlot, drawnSlots } from "../../../schemas/catalogue/slots.ts"
 import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ErrorSummary, type FieldError, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  HiddenNonce,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { askedHead } from "../checklist.rules.ts";
 import { answerPlace, type MissingAnswer } from "../describe/report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import type { HeadError, TypedHead } from "./read-head.rules.ts";
-import { reportWords } from "./report.words.ts";
+import { reportWords } from "./report.messages.ts";
 
 type Props = {
   readonly frame: Frame;

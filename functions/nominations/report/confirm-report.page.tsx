@@ -1,14 +1,14 @@
 import { type DrawnSlot, drawnSlots } from "../../../schemas/catalogue/slots.ts";
 import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
-import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Consent } from "../../frame/pure/consent.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
+import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Consent } from "../../platform/pure/consent.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { LetterText } from "./letter-text.page.tsx";
-import { reportWords } from "./report.words.ts";
+import { reportWords } from "./report.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -2,7 +2,7 @@ import type { DrawnSlot } from "../../../schemas/catalogue/slots.ts";
 import type { AcceptedFile, Confirmed } from "../../../schemas/dossier.ts";
 import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { receiveFile } from "../papers/files.rules.ts";
 import { readPaperFacts } from "./read-papers.ts";

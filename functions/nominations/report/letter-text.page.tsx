@@ -1,6 +1,6 @@
 import type { LetterPaper, LetterPart } from "../../../schemas/papers/letter-paper.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { paperWords } from "../../frame/words/paper.words.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { paperWords } from "../../platform/messages/paper.messages.ts";
 
 /** The words of a paper from top to bottom, as they will stand on it; always Vietnamese. */
 export const LetterText = ({ paper }: { readonly paper: LetterPaper }) => (

@@ -1,8 +1,8 @@
 import type { DrawnSlot } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { fileSlug } from "../../frame/pure/file-name.ts";
-import { pdf, seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import { fileSlug } from "../../platform/pure/file-name.ts";
+import { pdf, seeOther, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { readPaperFacts } from "./read-papers.ts";
 import { missingInReport, papersOf } from "./report-papers.rules.ts";
 

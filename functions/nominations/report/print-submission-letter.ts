@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { fileSlug } from "../../frame/pure/file-name.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { pdf, seeOther, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { fileSlug } from "../../platform/pure/file-name.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { pdf, seeOther, type Reply } from "../../platform/reply.ts";
 import { checklist } from "../checklist.rules.ts";
 import { findEditable } from "../find-nomination.ts";
 import { submissionLetter } from "../letter/submission-letter.rules.ts";

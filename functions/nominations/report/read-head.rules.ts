@@ -1,8 +1,8 @@
 import { UnitHead } from "../../../schemas/nomination.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { isListed } from "../../frame/pure/listed.ts";
-import { maybeOnePerson } from "../../frame/pure/same-person.ts";
+import { isListed } from "../../platform/pure/listed.ts";
+import { maybeOnePerson } from "../../platform/pure/same-person.ts";
 
 /** Who is the head of the unit, as the form says it; what was typed stays. */
 export type TypedHead = {

@@ -1,8 +1,8 @@
 import type { Confirmed } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import type { World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { World } from "../../ports/deps.ts";
 import type { SubmissionFacts } from "../letter/submission-letter.rules.ts";
 
 /** What the papers of a nomination are made of; with whoever confirmed them, as they will be kept. */

@@ -6,7 +6,7 @@ import type { Actor, NominationEvent } from "../../../schemas/event.ts";
 import type { LetterPaper, LetterPart } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 import {
   answeredIn,
   answersOf,
@@ -14,11 +14,11 @@ import {
   type MissingAnswer,
   missingAnswers,
 } from "../describe/report.rules.ts";
-import { figureText } from "../../frame/pure/typed-numbers.ts";
+import { figureText } from "../../platform/pure/typed-numbers.ts";
 import { reportedFigures } from "../describe/reported-figures.rules.ts";
-import { dossierWords } from "../dossier.words.ts";
+import { dossierWords } from "../dossier.messages.ts";
 import { granted } from "../letter/grant.rules.ts";
-import { letterWords } from "../letter/letter.words.ts";
+import { letterWords } from "../letter/letter.messages.ts";
 import {
   linesOf,
   nomineeLine,

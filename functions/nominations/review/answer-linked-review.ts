@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { inject } from "../../frame/given.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { inject } from "../../platform/inject.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { followReviews } from "../follow-review-link.ts";
 import { reviewPathOfLink } from "../waiting/waiting.rules.ts";
 import { AnswerRefusedPage } from "./answer-refused.page.tsx";

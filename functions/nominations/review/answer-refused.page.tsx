@@ -1,8 +1,8 @@
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { listAbove } from "../waiting/waiting.rules.ts";
-import { waitingWords } from "../waiting/waiting.words.ts";
+import { waitingWords } from "../waiting/waiting.messages.ts";
 
 /** Says that an answer was not recorded because neither it nor its link names a nomination. */
 export const AnswerRefusedPage = ({ frame }: { readonly frame: Frame }) => {

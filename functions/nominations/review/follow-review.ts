@@ -1,9 +1,9 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import type { World } from "../../world.ts";
-import type { DeadReason, LinkWorld } from "../../frame/links/follow-link.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { World } from "../../ports/deps.ts";
+import type { DeadReason, LinkWorld } from "../../auth/follow-link.ts";
 import { followOne, type Opened } from "../follow-review-link.ts";
 import { recusals } from "../recusals.ts";
 import { outdated, readPlace, reassigned } from "../waiting/waiting.rules.ts";

@@ -3,8 +3,8 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PeopleList } from "../../../schemas/people-list.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import type { World } from "../../world.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { World } from "../../ports/deps.ts";
 import { nominationOf } from "../by-sheet/people-list.rules.ts";
 import { reviewingSeats } from "../waits-for.ts";
 

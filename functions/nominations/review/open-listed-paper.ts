@@ -1,8 +1,8 @@
-import type { Visit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { seeOther, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
+import type { Visit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { followReviews } from "../follow-review-link.ts";
 import { openList } from "./open-list.ts";
 

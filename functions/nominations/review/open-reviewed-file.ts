@@ -1,8 +1,8 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import type { Reply } from "../../frame/reply.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import type { Reply } from "../../platform/reply.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { openedBy } from "../follow-review-link.ts";
 import { openSealedFile } from "../open-sealed-file.ts";
 import { followReview } from "./follow-review.ts";

@@ -1,6 +1,6 @@
-import { IllegalMove } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import type { World } from "../../world.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import type { World } from "../../ports/deps.ts";
 import { answerStage } from "../answer-stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { totalOf, withGiven } from "../scores/scores.rules.ts";

@@ -3,8 +3,8 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { maybeOnePerson } from "../../frame/pure/same-person.ts";
-import { plainText } from "../../frame/pure/plain-text.ts";
+import { maybeOnePerson } from "../../platform/pure/same-person.ts";
+import { plainText } from "../../../schemas/values/plain-text.ts";
 
 /** What ties people to a nomination that they may be asked to judge. */
 type Ties = {

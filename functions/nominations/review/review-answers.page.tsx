@@ -1,13 +1,13 @@
 import type { Child } from "hono/jsx";
-import { Button, type ButtonKind } from "../../frame/parts/button.tsx";
+import { Button, type ButtonKind } from "../../platform/components/button.tsx";
 import {
   CheckboxField,
   type FieldError,
   HiddenNonce,
   TextArea,
   TextField,
-} from "../../frame/parts/field.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+} from "../../platform/components/field.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { GivenFields } from "../scores.page.tsx";
 import type { ReviewMatter } from "./matter.rules.ts";
@@ -19,7 +19,7 @@ import {
   takesScore,
   type TypedReview,
 } from "./review.rules.ts";
-import { reviewWords } from "./review.words.ts";
+import { reviewWords } from "./review.messages.ts";
 
 type Props = {
   readonly frame: Frame;

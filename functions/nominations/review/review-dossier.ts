@@ -1,13 +1,13 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { IllegalMove, NotFound } from "../../frame/pure/errors.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { resumeAnswered } from "../answer-stage.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { openedBy } from "../follow-review-link.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import {

@@ -1,21 +1,21 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { consentErrors, ConsentField } from "../../frame/parts/consent.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import type { Consent } from "../../frame/pure/consent.ts";
-import { dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { reviewListWords } from "./review-list.words.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
+import { ErrorSummary, HiddenNonce, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import type { Consent } from "../../platform/pure/consent.ts";
+import { dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { reviewListWords } from "./review-list.messages.ts";
 import type { ReviewListMatter } from "./matter.rules.ts";
 import { nextStage, takesScore } from "./review.rules.ts";
-import { reviewWords } from "./review.words.ts";
+import { reviewWords } from "./review.messages.ts";
 import { dueOf, listAbove, placeOfReview } from "../waiting/waiting.rules.ts";
-import { waitingWords } from "../waiting/waiting.words.ts";
+import { waitingWords } from "../waiting/waiting.messages.ts";
 import { DossierFiles, Recorded } from "../dossier-parts.page.tsx";
 
 type Props = {

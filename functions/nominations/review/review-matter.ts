@@ -1,6 +1,6 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
 import { consultedIn } from "../ask/offices.rules.ts";
 import { doubtsIn } from "../describe/doubts.rules.ts";
 import { awardHistories } from "../past-awards.ts";

@@ -1,17 +1,17 @@
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { StageOutcome } from "../../../schemas/nomination.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList, type SummaryRow } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { linkProblemWords } from "../../frame/links/link-problem.words.ts";
-import { waitingWords } from "../waiting/waiting.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { linkProblemWords } from "../../auth/link-problem.messages.ts";
+import { waitingWords } from "../waiting/waiting.messages.ts";
 import type { StandingReview } from "./matter.rules.ts";
 import { nextStage } from "./review.rules.ts";
-import { reviewWords } from "./review.words.ts";
+import { reviewWords } from "./review.messages.ts";
 
 type Props = {
   readonly frame: Frame;

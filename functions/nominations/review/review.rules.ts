@@ -6,7 +6,7 @@ import type { Nomination, ReturnReason, StageOutcome } from "../../../schemas/no
 import { type Language, Prose } from "../../../schemas/primitives.ts";
 import type { GivenPoints, ScoreSheet } from "../../../schemas/scores.ts";
 import { readGiven, type ScoreError } from "../scores/scores.rules.ts";
-import { reviewWords } from "./review.words.ts";
+import { reviewWords } from "./review.messages.ts";
 
 /** What a reviewer answered, complete. */
 export type Review =

@@ -2,15 +2,15 @@ import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../schemas/scores.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { GivenFields, ScoreTable } from "../scores.page.tsx";
 import type { ScoreError } from "./scores.rules.ts";
-import { scoreErrorSentence, scoreWords } from "./scores.words.ts";
+import { scoreErrorSentence, scoreWords } from "./scores.messages.ts";
 import { DossierFiles } from "../dossier-parts.page.tsx";
 
 type Props = {

@@ -1,15 +1,20 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Scale } from "../../../schemas/scale.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, HiddenNonce, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import {
+  ErrorSummary,
+  HiddenNonce,
+  TextArea,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { ReturnedFor } from "../dossier-parts.page.tsx";
 import { CriterionFields } from "../scores.page.tsx";
-import { dossierWords } from "../dossier.words.ts";
+import { dossierWords } from "../dossier.messages.ts";
 import { longest, type ScoreError } from "./scores.rules.ts";
-import { scoreErrorSentence, scoreWords } from "./scores.words.ts";
+import { scoreErrorSentence, scoreWords } from "./scores.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -2,7 +2,7 @@ import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { type Instant, Prose } from "../../../schemas/primitives.ts";
 import type { Criterion, Scale } from "../../../schemas/scale.ts";
 import type { GivenPoints, OwnPoints, ScoreLine, ScoreSheet } from "../../../schemas/scores.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 
 /** Who gives points: the unit itself, another alliance of its cluster, the appraiser. */
 export type Column = "self" | "checked" | "appraised";

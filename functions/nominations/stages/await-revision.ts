@@ -1,9 +1,9 @@
 import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
 import { AwaitRevisionInput, Parked } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { step } from "../../platform/step.ts";
 import { returned } from "../nomination.mails.ts";
 import { toOfficers } from "../tell-people.ts";
 import { openWait } from "./wait.ts";

@@ -1,10 +1,10 @@
 import type { Ending, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { step } from "../../platform/step.ts";
 import { listDecided } from "../nomination.mails.ts";
 import { listOf } from "../by-sheet/people-list.rules.ts";
 import { toOfficers } from "../tell-people.ts";

@@ -1,7 +1,7 @@
 import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { step } from "../../platform/step.ts";
 import { escalateWait } from "./wait.ts";
 
 /** A year of reminders for a stage; after that nobody is left who might answer. */

@@ -2,11 +2,11 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { stageOf, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { OpenStageInput, Parked } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
-import { step } from "../../frame/step.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { step } from "../../platform/step.ts";
+import type { World } from "../../ports/deps.ts";
 import { listOf } from "../by-sheet/people-list.rules.ts";
 import { nextHolder } from "../next-holder.ts";
 import { recusedAt } from "../recusals.ts";

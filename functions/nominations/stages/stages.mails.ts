@@ -1,8 +1,8 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Ending } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Block } from "../../frame/mails/letter.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
+import type { Block } from "../../platform/mails/letter.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import {
   factsOf,
   mailOf,

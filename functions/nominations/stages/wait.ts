@@ -8,10 +8,10 @@ import type {
   EscalateStageOutput,
   OpenStageInput,
 } from "../../../schemas/steps.ts";
-import { secondsBetween } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
-import type { World } from "../../world.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
+import type { World } from "../../ports/deps.ts";
 import { resumeAnswered } from "../answer-stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
 

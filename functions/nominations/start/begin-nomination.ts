@@ -2,11 +2,11 @@ import type { AwardCode, NomineeKind } from "../../../schemas/catalogue/awards.t
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import type { World } from "../../world.ts";
-import { homeOf } from "../../alliances/home.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import type { World } from "../../ports/deps.ts";
+import { homeOf } from "../../campaigns/home-alliance.ts";
 import { sentInFor } from "../nominated-in.ts";
 import { pastAwardsOf } from "../past-awards.ts";
 import { pledgeObstacles } from "../../campaigns/pledged.ts";

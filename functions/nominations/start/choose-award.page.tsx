@@ -1,12 +1,12 @@
 import { awardOf, isAwardCode, type Award } from "../../../schemas/catalogue/awards.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { LinkList } from "../../frame/parts/link-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { Obstacle } from "./eligibility.rules.ts";
-import { obstacleSentence, startWords } from "./start.words.ts";
+import { obstacleSentence, startWords } from "./start.messages.ts";
 import { Unpledged } from "../unpledged.page.tsx";
 
 type OfferedSeason = {

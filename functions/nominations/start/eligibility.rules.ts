@@ -8,7 +8,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { FactName } from "../../../schemas/writing.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
 import type { NotPledged } from "../../campaigns/pledge.rules.ts";
-import { inForce } from "../../frame/pure/dates.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
 
 /** Why somebody cannot be nominated like this. */
 export type Obstacle =

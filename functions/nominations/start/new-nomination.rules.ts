@@ -3,7 +3,7 @@ import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination, Nominee } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PastAward } from "../../../schemas/registry.ts";
-import { chainStart } from "../../frame/pure/audit-chain.ts";
+import { chainStart } from "../../../schemas/values/audit-chain.ts";
 import type { Changed } from "../editing.rules.ts";
 import type { Obstacle } from "./eligibility.rules.ts";
 

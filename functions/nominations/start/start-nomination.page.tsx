@@ -1,19 +1,19 @@
 import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
+import { Button } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
   HiddenNonce,
   SelectField,
   TextField,
-} from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { TypedStart } from "./read-start.rules.ts";
-import { startWords } from "./start.words.ts";
+import { startWords } from "./start.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -2,15 +2,15 @@ import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { SummaryList, type SummaryRow } from "../../frame/parts/summary-list.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { type Checklist, type Gap, type SlotEntry, slotPlace } from "../checklist.rules.ts";
 import { placeOf } from "../describe/parts.rules.ts";
-import { dossierWords, fieldLabel } from "../dossier.words.ts";
+import { dossierWords, fieldLabel } from "../dossier.messages.ts";
 import { type DetailField, detailsOf, editableFields } from "../editing.rules.ts";
 import { totalOf } from "../scores/scores.rules.ts";
-import { scoreWords } from "../scores/scores.words.ts";
-import { submitWords } from "./submit.words.ts";
+import { scoreWords } from "../scores/scores.messages.ts";
+import { submitWords } from "./submit.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -7,7 +7,7 @@ import type {
   Season,
   SeasonKind,
 } from "../../../schemas/registry.ts";
-import { secondsFor } from "../../frame/pure/working-days.ts";
+import { secondsFor } from "../../../schemas/values/working-days.ts";
 
 /** What decides a route. */
 export type RouteFacts = {

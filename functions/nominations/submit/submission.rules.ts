@@ -4,7 +4,7 @@ import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination, PlannedStage } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 import type { Changed } from "../editing.rules.ts";
 import { currentFiles } from "../file-order.rules.ts";
 

@@ -3,19 +3,19 @@ import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dayOf, longDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dayOf, longDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { Checklist, Gap } from "../checklist.rules.ts";
 import type { Doubt } from "../describe/doubts.rules.ts";
 import { DoubtNotice } from "../dossier-parts.page.tsx";
-import { dossierWords, gapLabel } from "../dossier.words.ts";
+import { dossierWords, gapLabel } from "../dossier.messages.ts";
 import type { Obstacle } from "../start/eligibility.rules.ts";
-import { obstacleSentence } from "../start/start.words.ts";
+import { obstacleSentence } from "../start/start.messages.ts";
 import { DossierSummary, gapPlace } from "./dossier-summary.page.tsx";
-import { submitWords } from "./submit.words.ts";
+import { submitWords } from "./submit.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,10 +1,10 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { followReviews } from "../follow-review-link.ts";
 import {
   isSingleDossierLink,

@@ -1,10 +1,10 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { TaskList, type Task } from "../../frame/parts/task-list.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { TaskList, type Task } from "../../platform/components/task-list.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { Recorded } from "../dossier-parts.page.tsx";
 import {
@@ -17,7 +17,7 @@ import {
   type Waiting,
   type WaitingRow,
 } from "./waiting.rules.ts";
-import { waitingWords } from "./waiting.words.ts";
+import { waitingWords } from "./waiting.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -4,8 +4,8 @@ import { Id, type Instant } from "../../../schemas/primitives.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
 import type { Link, VoidReason } from "../../../schemas/link.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { workingDaysBetween } from "../../frame/pure/working-days.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { listOf } from "../by-sheet/people-list.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
 

@@ -1,15 +1,15 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { pathOf } from "../../frame/pure/frame.ts";
-import { freezeSeat } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { pathOf } from "../../platform/pure/page-context.ts";
+import { freezeSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { findReadable } from "../../nominations/find-nomination.ts";
 import { objectionsIn } from "../../nominations/objections/objections.rules.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { answerErrors, typedAnswer } from "./answer.rules.ts";
-import { answerWords } from "./answer.words.ts";
+import { answerWords } from "./answer.messages.ts";
 import { writeAnswer } from "./write-answer.ts";
 
 const dependencies = [

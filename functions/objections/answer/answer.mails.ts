@@ -1,10 +1,10 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
-import { letter } from "../../frame/mails/letter.ts";
+import { letter } from "../../platform/mails/letter.ts";
 import { awardName, paragraph } from "../../nominations/nomination.mails.ts";
 import type { Finding } from "../../nominations/objections/objections.rules.ts";
-import { objectionWords } from "../../nominations/objections/objections.words.ts";
+import { objectionWords } from "../../nominations/objections/objections.messages.ts";
 
 /**
  * Answers whoever objected. It is about no nomination: those who read one see whom its mails went to.

@@ -1,19 +1,19 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { CheckboxField, ErrorSummary, TextArea } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { CheckboxField, ErrorSummary, TextArea } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { type AnsweredObjection, findings } from "../../nominations/objections/objections.rules.ts";
-import { objectionWords } from "../../nominations/objections/objections.words.ts";
+import { objectionWords } from "../../nominations/objections/objections.messages.ts";
 import { ObjectionList } from "../../nominations/questions.page.tsx";
 import type { TypedAnswer } from "./answer.rules.ts";
-import { answerWords } from "./answer.words.ts";
+import { answerWords } from "./answer.messages.ts";
 
 type Props = {
   readonly frame: Frame;

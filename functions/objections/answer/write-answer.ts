@@ -1,11 +1,11 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { goingOn } from "../../nominations/freeze.rules.ts";
 import type { Finding } from "../../nominations/objections/objections.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { objectionAnswered } from "./answer.mails.ts";
 import { toAnswer } from "./answer.rules.ts";
 

@@ -1,11 +1,11 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Published } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { nomineesWords } from "./nominees.words.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { nomineesWords } from "./nominees.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,7 +1,7 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { NomineesPage } from "./nominees.page.tsx";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];

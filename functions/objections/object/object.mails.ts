@@ -1,6 +1,6 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { proofMail } from "../../registry/proof.mails.ts";
+import { proofMail } from "../../auth/proof.mails.ts";
 
 const words = {
   subject: "Mã xác nhận địa chỉ thư, Suy Tôn",

@@ -1,15 +1,15 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { HelpLine } from "../../frame/parts/help-line.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { proofWords } from "../../registry/proof.words.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
+import { HelpLine } from "../../platform/components/help-line.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { proofWords } from "../../auth/proof.messages.ts";
 import type { TypedObjection } from "./object.rules.ts";
-import { objectWords } from "./object.words.ts";
+import { objectWords } from "./object.messages.ts";
 
 type Props = {
   readonly frame: Frame;

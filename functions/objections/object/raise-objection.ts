@@ -1,8 +1,8 @@
 import type { Objecting } from "../../../schemas/objection.ts";
-import { mailboxOf } from "../../frame/pure/same-person.ts";
-import { retryOnConflict } from "../../frame/retry-on-conflict.ts";
+import { mailboxOf } from "../../platform/pure/same-person.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 
 /**
  * Writes an objection, with which the nomination rests until the desk has answered. The mail of the day

@@ -1,15 +1,20 @@
 import type { Joining } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { untickedError } from "../../frame/parts/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { untickedError } from "../../platform/components/consent.tsx";
+import {
+  CheckboxField,
+  ErrorSummary,
+  HiddenNonce,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { AdmitError, AdmitForm } from "./admit.rules.ts";
-import { admitWords } from "./admit.words.ts";
+import { admitWords } from "./admit.messages.ts";
 
 /** What the page knows of a request. */
 export type AdmitView = {

@@ -1,9 +1,9 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { deskSeat, seatOf } from "../../frame/pure/permissions.ts";
-import type { Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { deskSeat, seatOf } from "../../platform/pure/permissions.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { keptProvinces } from "../kept-provinces.ts";
 import { answerRequest } from "./answer-request.ts";
 

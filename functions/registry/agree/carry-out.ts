@@ -1,10 +1,12 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { IllegalMove } from "../../frame/pure/errors.ts";
-import { actorIn } from "../../frame/pure/permissions.ts";
-import type { Precondition, SeatHolder, World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
+import { actorIn } from "../../platform/pure/permissions.ts";
+import type { World } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry.ts";
+import type { Precondition } from "../../ports/seat-log.ts";
 import { askNewcomer } from "../ask-newcomer.ts";
 import { type Correction, followCorrection, writeCorrection } from "../correct-record.ts";
 import { endSeat } from "../end-seat.ts";

@@ -1,26 +1,26 @@
 import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
+import { Button } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import {
   askingForPasskey,
   type AskedProof,
   PasskeyFields,
   PasskeyRefused,
-} from "../../frame/parts/passkey-fields.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, dayBefore, dayOf, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { mailboxOf } from "../../frame/pure/same-person.ts";
+} from "../../platform/components/passkey-fields.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, dayBefore, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { mailboxOf } from "../../platform/pure/same-person.ts";
 import { RegulationFacts, RehearsedResults } from "../rehearsal.page.tsx";
 import type { Rehearsal } from "../rehearsal.rules.ts";
 import type { ProposalState } from "../second-word.rules.ts";
-import { registryWords } from "../show/registry.words.ts";
-import { agreeWords } from "./agree.words.ts";
+import { registryWords } from "../show/registry.messages.ts";
+import { agreeWords } from "./agree.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,5 +1,5 @@
 import type { Person } from "../../../schemas/registry.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { passkeysRemoved } from "../seat-changes.mails.ts";
 
 /**

@@ -1,14 +1,14 @@
 import type { Organisation, RoleName } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import type { AppointError, AppointForm } from "./appoint.rules.ts";
-import { appointWords } from "./appoint.words.ts";
+import { appointWords } from "./appoint.messages.ts";
 import type { Unfit } from "../unfit.rules.ts";
-import { unfitWords } from "../unfit.words.ts";
+import { unfitWords } from "../unfit.messages.ts";
 
 type Props = {
   readonly frame: Frame;

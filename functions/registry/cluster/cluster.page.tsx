@@ -1,11 +1,11 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, SelectField, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { ClusterError, ClusterForm } from "./cluster.rules.ts";
-import { clusterWords } from "./cluster.words.ts";
+import { clusterWords } from "./cluster.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,6 +1,6 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry.ts";
-import { slugOf } from "../../frame/pure/plain-text.ts";
+import { slugOf } from "../../../schemas/values/plain-text.ts";
 
 type Field = "deputy" | "leader" | "members" | "name";
 

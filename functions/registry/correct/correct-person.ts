@@ -1,21 +1,22 @@
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import type { Viewer } from "../../frame/pure/frame.ts";
-import { actorIn, deskSeat, seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { SeatHolder, World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { actorIn, deskSeat, seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry.ts";
 import { followCorrection, writeCorrection } from "../correct-record.ts";
 import { keptOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { decides, isGuarded } from "../seat-log.rules.ts";
+import { decides, isGuarded } from "../../../schemas/rules/seat-log.rules.ts";
 import { needsSecondWord, secondVoices } from "../second-word.ts";
 import { CorrectPage } from "./correct.page.tsx";
 import { type CorrectError, readCorrection, typedCorrection } from "./correct.rules.ts";
-import { correctWords } from "./correct.words.ts";
+import { correctWords } from "./correct.messages.ts";
 
 const dependencies = [
   providers.clock,

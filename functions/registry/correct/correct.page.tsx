@@ -1,11 +1,11 @@
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import type { CorrectError, CorrectForm } from "./correct.rules.ts";
-import { correctWords } from "./correct.words.ts";
+import { correctWords } from "./correct.messages.ts";
 
 type Props = {
   readonly frame: Frame;

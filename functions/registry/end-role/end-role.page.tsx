@@ -1,14 +1,14 @@
 import type { Seat } from "../../../schemas/registry.ts";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { votes } from "../hand-over/hand-over.rules.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { votes } from "../../../schemas/rules/voting-seats.rules.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import type { EndForm, lackingAfter } from "./end-role.rules.ts";
-import { endRoleWords } from "./end-role.words.ts";
+import { endRoleWords } from "./end-role.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
-import { dayBefore } from "../../frame/pure/dates.ts";
+import { dayBefore } from "../../../schemas/values/dates.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 

@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
 import { type Ending, leavesNoAdministrator } from "../last-administrator.rules.ts";
 import { filterOpenProposals } from "../proposal-state.ts";
 

@@ -1,16 +1,17 @@
 import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { seatWords } from "../../votes/seats.words.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { seatWords } from "../../votes/seats.messages.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import type { Unfit } from "../unfit.rules.ts";
-import { unfitWords } from "../unfit.words.ts";
-import { type HandOverError, longestSeatReason, signs, votes } from "./hand-over.rules.ts";
+import { unfitWords } from "../unfit.messages.ts";
+import { type HandOverError, longestSeatReason, signs } from "./hand-over.rules.ts";
+import { votes } from "../../../schemas/rules/voting-seats.rules.ts";
 
 type Props = {
   readonly frame: Frame;

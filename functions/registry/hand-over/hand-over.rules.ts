@@ -1,8 +1,8 @@
 import { decisionForms, type SigningForm } from "../../../schemas/catalogue/signing-forms.ts";
 import { Line, type LocalDate } from "../../../schemas/primitives.ts";
 import { Person, type PersonRole, type RoleName } from "../../../schemas/registry.ts";
-import { dayBefore } from "../../frame/pure/dates.ts";
-import { reasonNotAsked } from "../../frame/pure/reason-not-asked.ts";
+import { dayBefore } from "../../../schemas/values/dates.ts";
+import { reasonNotAsked } from "../../platform/pure/reason-not-asked.ts";
 
 /** The fields of the form; the last two are asked for some seats only. */
 export const handOverFields = ["from", "name", "email", "signsAs", "reason"] as const;
@@ -37,10 +37,6 @@ type Holder = { readonly person: Person; readonly role: PersonRole };
 
 /** Whether whoever holds a role signs decisions, in the own name or for another. */
 export const signs = (role: RoleName): boolean => role === "chairman";
-
-/** Whether whoever holds a role is a member of bodies that vote. */
-export const votes = (role: string): boolean =>
-  role === "cluster-voter" || role === "council-member" || role === "council-chair";
 
 /** Reads a posted form against those who hold the role now. */
 export const readHandOver = (

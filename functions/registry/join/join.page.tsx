@@ -1,10 +1,10 @@
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, SelectField, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { proofWords } from "../proof.words.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { proofWords } from "../../auth/proof.messages.ts";
 import type { JoinForm } from "./join.rules.ts";
-import { joinWords } from "./join.words.ts";
+import { joinWords } from "./join.messages.ts";
 
 type Error = keyof (typeof joinWords)["vi"]["errors"] | "notSent" | "tooOften";
 

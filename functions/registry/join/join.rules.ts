@@ -1,7 +1,7 @@
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import { type Organisation, Person } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 
 /** Where the request is filled in, and where its code. */
 export const joinPlaces = { form: "/join", code: "/join/code" } as const;

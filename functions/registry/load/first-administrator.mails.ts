@@ -1,8 +1,8 @@
 import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import { letter } from "../../frame/mails/letter.ts";
-import { dateAndTime } from "../../frame/pure/dates.ts";
+import { letter } from "../../platform/mails/letter.ts";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
 
 /** What the mail to the first administrator says. */
 const words = {

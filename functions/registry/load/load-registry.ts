@@ -3,12 +3,12 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import { RegistryLoaded } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { deploymentStep } from "../../frame/deployment-step.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { after, dayOf, inForce } from "../../frame/pure/dates.ts";
-import { step } from "../../frame/step.ts";
-import { hasComeIn } from "../come-in.ts";
+import * as providers from "../../adapters/providers.ts";
+import { deploymentStep } from "../../platform/deployment-step.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { after, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { step } from "../../platform/step.ts";
+import { hasComeIn } from "../../auth/come-in.ts";
 import { knownPerson } from "../known-person.ts";
 import { firstAdministrator } from "./first-administrator.mails.ts";
 

@@ -1,14 +1,14 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import { RoleName } from "../../../schemas/registry.ts";
 import type { SeatEvent, SeatLogEnd } from "../../../schemas/seat-change.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Timeline } from "../../frame/parts/timeline.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { seatsInLog } from "../seat-log.rules.ts";
-import { registryWords } from "../show/registry.words.ts";
-import { seatLogWords } from "./seat-log.words.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Timeline } from "../../platform/components/timeline.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
+import { registryWords } from "../show/registry.messages.ts";
+import { seatLogWords } from "./seat-log.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,12 +1,12 @@
 import type { SeatEvent } from "../../../schemas/seat-change.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { reportSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
-import { seatsInLog } from "../seat-log.rules.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { reportSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
+import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
 import { SeatLogPage } from "./seat-log.page.tsx";
 
 /** So many are shown; the chain keeps them all. */

@@ -1,10 +1,10 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import type { Session, SessionHead } from "../../../schemas/session.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
 import { movedSeats } from "../../desk/sweep/mergers.rules.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 
 type Reading = Pick<World, "clock" | "registry" | "reportSums" | "sessions">;

@@ -1,12 +1,12 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, SelectField, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { MergeError, MergeForm } from "./merge.rules.ts";
-import { mergeWords } from "./merge.words.ts";
+import { mergeWords } from "./merge.messages.ts";
 
 type Props = {
   readonly frame: Frame;

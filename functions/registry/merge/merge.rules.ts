@@ -1,8 +1,8 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { inForce } from "../../frame/pure/dates.ts";
-import { plainText, slugOf } from "../../frame/pure/plain-text.ts";
-import { lineOf } from "../../nominations/past-awards.rules.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
+import { plainText, slugOf } from "../../../schemas/values/plain-text.ts";
+import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
 
 const lines = ["lead", "name", "province", "from", "reason"] as const;
 type Field = (typeof lines)[number] | "members";

@@ -1,15 +1,15 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime, longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime, longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import type { MergeForm } from "./merge.rules.ts";
-import { mergeWords } from "./merge.words.ts";
+import { mergeWords } from "./merge.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,12 +1,12 @@
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { longDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import type { Merger } from "../merger.rules.ts";
-import { mergeWords } from "./merge.words.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { longDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import type { Merger } from "../../../schemas/rules/merger.rules.ts";
+import { mergeWords } from "./merge.messages.ts";
 
 type Props = {
   readonly frame: Frame;

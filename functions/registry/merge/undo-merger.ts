@@ -1,13 +1,13 @@
 import { Line } from "../../../schemas/primitives.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf, inForce } from "../../frame/pure/dates.ts";
-import { Forbidden, IllegalMove, NotFound } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { actorIn, seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import { isToCome, mergerFacts } from "../merger.rules.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { isToCome, mergerFacts } from "../../../schemas/rules/merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
 

@@ -1,8 +1,8 @@
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { isSampleLine } from "../show/setup.rules.ts";
-import { operationWords } from "./operation.words.ts";
+import { operationWords } from "./operation.messages.ts";
 
 /** The seal and the help line in use, each with the command that sets it. */
 export const OperationPage = ({ frame }: { readonly frame: Frame }) => {

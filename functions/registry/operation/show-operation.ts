@@ -1,7 +1,7 @@
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { OperationPage } from "./operation.page.tsx";
 
 /** Which seal and help line the system goes by, and how whoever runs it sets them. */

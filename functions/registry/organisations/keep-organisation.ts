@@ -1,15 +1,15 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { plainText } from "../../frame/pure/plain-text.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { plainText } from "../../../schemas/values/plain-text.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { isBusy, keeperOf, keptIn, keptProvinces } from "../kept-provinces.ts";
-import { isRegistrationNumber } from "../twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import {
   formOf,

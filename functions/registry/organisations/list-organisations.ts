@@ -1,10 +1,10 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { keptProvinces } from "../kept-provinces.ts";
 import { type Asking, mostShown, OrganisationsPage } from "./organisations.page.tsx";
 

@@ -1,23 +1,28 @@
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
 import { rolesAt } from "../appoint/appoint.rules.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary, type FieldError, SelectField, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  SelectField,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import {
   isKept,
   keptKinds,
   type OrganisationError,
   type OrganisationForm,
 } from "./organisation.rules.ts";
-import { organisationWords } from "./organisations.words.ts";
+import { organisationWords } from "./organisations.messages.ts";
 
 type Props = {
   readonly frame: Frame;

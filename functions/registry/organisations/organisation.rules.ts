@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 
 /** The kinds of organisations that are kept on the pages; alliances come with the registry file. */
 export const keptKinds = ["cooperative", "cooperative-union", "credit-fund"] as const;

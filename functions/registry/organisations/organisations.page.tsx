@@ -1,14 +1,14 @@
 import type { Joining } from "../../../schemas/joining.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { SelectField, TextField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { registryWords } from "../show/registry.words.ts";
-import { organisationWords } from "./organisations.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField, TextField } from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { registryWords } from "../show/registry.messages.ts";
+import { organisationWords } from "./organisations.messages.ts";
 
 type Props = {
   readonly frame: Frame;

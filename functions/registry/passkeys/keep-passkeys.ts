@@ -1,17 +1,17 @@
 import type { Passkey } from "../../../schemas/passkey.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../../schemas/registry.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { challengeFor } from "../../frame/pure/challenge.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { InvalidInput } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { challengeFor } from "../../platform/pure/challenge.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
 import { firstPasskeyOf, passkeyAdded, passkeysRemoved } from "../seat-changes.mails.ts";
-import { decides } from "../seat-log.rules.ts";
+import { decides } from "../../../schemas/rules/seat-log.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
 
 const dependencies = [

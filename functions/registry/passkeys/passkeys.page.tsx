@@ -1,12 +1,17 @@
 import type { Passkey } from "../../../schemas/passkey.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, type FieldError, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { askingForPasskey, PasskeyRefused } from "../../frame/parts/passkey-fields.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { ownPasskeysWords } from "./passkeys.words.ts";
+import { Button } from "../../platform/components/button.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  HiddenNonce,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { askingForPasskey, PasskeyRefused } from "../../platform/components/passkey-fields.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { ownPasskeysWords } from "./passkeys.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -4,8 +4,8 @@ import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { slugOf } from "../../frame/pure/plain-text.ts";
-import { standsAgainst } from "./regulation.rules.ts";
+import { slugOf } from "../../../schemas/values/plain-text.ts";
+import { standsAgainst } from "../../../schemas/rules/regulation-conflicts.rules.ts";
 import { readRuleChange } from "./rule-change-form.rules.ts";
 
 /** The form as it was filled in. */

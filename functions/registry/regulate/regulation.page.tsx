@@ -2,15 +2,15 @@ import { awardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { CheckboxGroup, RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, type FieldError, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { ruleFor } from "../../votes/applicable-rule.rules.ts";
 import { describePassing } from "../../votes/describe-rule.rules.ts";
-import { regulateWords } from "./regulate.words.ts";
+import { regulateWords } from "./regulate.messages.ts";
 import type { RegulationError, RegulationForm } from "./regulation-form.rules.ts";
 import { shareText, votingBodiesOf } from "./regulation.rules.ts";
 

@@ -1,55 +1,13 @@
 import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
-import { longDate, shortDate } from "../../frame/pure/dates.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { longDate, shortDate } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { appliesTo } from "../../votes/applicable-rule.rules.ts";
 import { describePassing } from "../../votes/describe-rule.rules.ts";
-import { openingWords } from "../../votes/open/opening.words.ts";
-import { voteWords } from "../../votes/votes.words.ts";
-import { regulateWords } from "./regulate.words.ts";
-
-/** Why a regulation cannot count beside others: its number exists, or one of the same day says something else. */
-export const standsAgainst = (
-  regulation: VoteRegulation,
-  others: readonly VoteRegulation[],
-): { readonly problem: "taken" | "contradicts"; readonly other: VoteRegulation } | undefined => {
-  const same = others.find(({ id }) => id === regulation.id);
-  if (same) return { problem: "taken", other: same };
-  const other = others.find((one) => contradicts(regulation, one));
-  return other && { problem: "contradicts", other };
-};
-
-const contradicts = (one: VoteRegulation, other: VoteRegulation): boolean => {
-  const theirs = settingsOf(other);
-  return (
-    one.from === other.from &&
-    shareABody(one, other) &&
-    one.awards.some((award) => other.awards.includes(award)) &&
-    settingsOf(one).some(
-      (ours, at) =>
-        ours !== undefined && theirs[at] !== undefined && canonical(ours) !== canonical(theirs[at]),
-    )
-  );
-};
-
-const settingsOf = ({ changes }: VoteRegulation): unknown[] => [
-  changes.passingShare ?? changes.passing,
-  changes.quorum,
-  changes.basis,
-  changes.absent,
-  changes.rounds,
-  changes.ties,
-  changes.placesByKind,
-];
-
-const shareABody = (one: VoteRegulation, other: VoteRegulation): boolean =>
-  one.bodies.some((body) =>
-    body === "cluster" && one.clusters
-      ? one.clusters.some(({ id }) => appliesTo(other, { body, clusterId: id }))
-      : other.bodies.includes(body),
-  );
+import { openingWords } from "../../votes/open/opening.messages.ts";
+import { voteWords } from "../../votes/votes.messages.ts";
+import { regulateWords } from "./regulate.messages.ts";
 
 /** The bodies that vote on an award: only awards with places per cluster go before a cluster. */
 export const votingBodiesOf = (award: AwardCode): VoteRegulation["bodies"] =>

@@ -1,11 +1,11 @@
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { RegulationFacts, RehearsedResults } from "../rehearsal.page.tsx";
 import type { Rehearsal } from "../rehearsal.rules.ts";
-import { regulateWords } from "./regulate.words.ts";
+import { regulateWords } from "./regulate.messages.ts";
 import type { RegulationForm } from "./regulation-form.rules.ts";
 
 type Props = {

@@ -1,13 +1,13 @@
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { agreeWords } from "../agree/agree.words.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { agreeWords } from "../agree/agree.messages.ts";
 import { RegulationFacts } from "../rehearsal.page.tsx";
-import { regulateWords } from "./regulate.words.ts";
+import { regulateWords } from "./regulate.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,15 +1,15 @@
 import type { Criterion, Scale } from "../../../schemas/scale.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { actorIn, deskSeat, seatOf } from "../../frame/pure/permissions.ts";
-import { seeOther, show, spreadsheet, type Reply } from "../../frame/reply.ts";
-import { sentTable } from "../../frame/sent-table.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { actorIn, deskSeat, seatOf } from "../../platform/pure/permissions.ts";
+import { seeOther, show, spreadsheet, type Reply } from "../../platform/reply.ts";
+import { sentTable } from "../../platform/sent-table.ts";
+import type { World } from "../../ports/deps.ts";
 import { readScale, scaleWorkbook } from "./scale-sheet.rules.ts";
 import { ScalePage } from "./scale.page.tsx";
-import { scaleSheet } from "./scale.words.ts";
+import { scaleSheet } from "./scale.messages.ts";
 
 const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
 

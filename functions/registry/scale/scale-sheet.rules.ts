@@ -2,9 +2,9 @@ import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/scale.ts";
 import type { TableRow, Workbook } from "../../../schemas/papers/workbook.ts";
-import { plainText, slugOf } from "../../frame/pure/plain-text.ts";
-import { rowsBelowHeads, unguarded } from "../../frame/pure/rows-below-heads.ts";
-import { scaleSheet } from "./scale.words.ts";
+import { plainText, slugOf } from "../../../schemas/values/plain-text.ts";
+import { rowsBelowHeads, unguarded } from "../../platform/pure/rows-below-heads.ts";
+import { scaleSheet } from "./scale.messages.ts";
 
 /** The columns of a scale, in their order. */
 const scaleColumns = ["name", "unit", "target", "source", "most"] as const;

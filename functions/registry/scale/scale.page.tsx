@@ -1,16 +1,16 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import type { Criterion, Scale } from "../../../schemas/scale.ts";
-import { Button, ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SpreadsheetField, WrongCells } from "../../frame/parts/spreadsheet.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { spreadsheetWords } from "../../frame/words/spreadsheet.words.ts";
+import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SpreadsheetField, WrongCells } from "../../platform/components/spreadsheet.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { spreadsheetWords } from "../../platform/messages/spreadsheet.messages.ts";
 import type { ReadScale } from "./scale-sheet.rules.ts";
-import { scaleWords } from "./scale.words.ts";
+import { scaleWords } from "./scale.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,11 +1,11 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { canonical } from "../../frame/pure/audit-chain.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { actorIn, deskSeat } from "../../frame/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { SeasonPage } from "./season.page.tsx";
 import {
   firstSeason,
@@ -14,7 +14,7 @@ import {
   seasonLike,
   typedSeason,
 } from "./season.rules.ts";
-import { seasonWords } from "./season.words.ts";
+import { seasonWords } from "./season.messages.ts";
 
 const dependencies = [providers.clock, providers.registry];
 

@@ -1,10 +1,10 @@
 import type { Season } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { DaysError, DaysForm } from "./season-days.rules.ts";
-import { seasonWords } from "./season.words.ts";
+import { seasonWords } from "./season.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,16 +1,16 @@
 import { awardCodes, awardOf } from "../../../schemas/catalogue/awards.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry.ts";
 import { ChooseCampaign } from "../../campaigns/choose-campaign.page.tsx";
-import { campaignWords } from "../../campaigns/choose-campaign.words.ts";
-import { CheckboxGroup, RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { campaignWords } from "../../campaigns/choose-campaign.messages.ts";
+import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import { PublishedField } from "./season-days.page.tsx";
 import type { SeasonError, SeasonForm } from "./season.rules.ts";
-import { seasonWords } from "./season.words.ts";
+import { seasonWords } from "./season.messages.ts";
 
 type Props = {
   readonly frame: Frame;

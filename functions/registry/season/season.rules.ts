@@ -10,8 +10,8 @@ import {
   dayIn,
   typedCampaign,
 } from "../../campaigns/choose-campaign.rules.ts";
-import { inForce } from "../../frame/pure/dates.ts";
-import { slugOf } from "../../frame/pure/plain-text.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
+import { slugOf } from "../../../schemas/values/plain-text.ts";
 import { isEarly, readPublished } from "./season-days.rules.ts";
 
 type Typed = "kind" | "name" | "year" | "opens" | "closes" | "flags" | "published";

@@ -1,9 +1,9 @@
 import { Person, type Organisation, type PersonRole } from "../../../schemas/registry.ts";
 import type { SheetCounts, Unit } from "../../../schemas/registry-sheet.ts";
-import { plainText } from "../../frame/pure/plain-text.ts";
+import { plainText } from "../../../schemas/values/plain-text.ts";
 import { keptKinds, renamed } from "../organisations/organisation.rules.ts";
-import { bareName } from "../../frame/pure/plain-text.ts";
-import { bareNumber, isRegistrationNumber } from "../twin.rules.ts";
+import { bareName } from "../../../schemas/values/plain-text.ts";
+import { bareNumber, isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 import {
   partsOf,
   readDay,

@@ -1,10 +1,10 @@
 import type { Unit } from "../../../schemas/registry-sheet.ts";
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { shortDate } from "../../frame/pure/dates.ts";
+import { shortDate } from "../../../schemas/values/dates.ts";
 import { isKept, keptKinds } from "../organisations/organisation.rules.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
-import { sheetTexts } from "./sheet.words.ts";
+import { sheetTexts } from "./sheet.messages.ts";
 
 const { kinds } = registryWords.vi;
 

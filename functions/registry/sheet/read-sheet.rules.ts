@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import { rowsBelowHeads, unguarded } from "../../frame/pure/rows-below-heads.ts";
+import { rowsBelowHeads, unguarded } from "../../platform/pure/rows-below-heads.ts";
 
 /** The columns of the list, in their order. */
 export const sheetColumns = [

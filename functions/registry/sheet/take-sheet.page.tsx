@@ -1,11 +1,11 @@
-import { Button } from "../../frame/parts/button.tsx";
-import { ErrorSummary, HiddenNonce, SelectField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SpreadsheetField, WrongCells } from "../../frame/parts/spreadsheet.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { spreadsheetWords } from "../../frame/words/spreadsheet.words.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ErrorSummary, HiddenNonce, SelectField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SpreadsheetField, WrongCells } from "../../platform/components/spreadsheet.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { spreadsheetWords } from "../../platform/messages/spreadsheet.messages.ts";
 import type { WrongCell } from "./read-sheet.rules.ts";
-import { sheetWords } from "./sheet.words.ts";
+import { sheetWords } from "./sheet.messages.ts";
 
 type Props = {
   readonly frame: Frame;

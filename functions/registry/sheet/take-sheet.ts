@@ -1,20 +1,20 @@
 import type { SheetChange } from "../../../schemas/registry-sheet.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Viewer } from "../../frame/pure/frame.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { seeOther, show, spreadsheet, type Reply } from "../../frame/reply.ts";
-import { sentTable } from "../../frame/sent-table.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { seeOther, show, spreadsheet, type Reply } from "../../platform/reply.ts";
+import { sentTable } from "../../platform/sent-table.ts";
 import { isBusy, keptProvinces } from "../kept-provinces.ts";
 import { rolesGiven } from "../people.mails.ts";
-import { registryWords } from "../show/registry.words.ts";
+import { registryWords } from "../show/registry.messages.ts";
 import { checkSheet, countChanges, type RowChange } from "./check-sheet.rules.ts";
 import { listWorkbook } from "./list-workbook.rules.ts";
 import { partsOf, readSheetRows, type SheetRow, type WrongCell } from "./read-sheet.rules.ts";
 import { TakeSheetPage } from "./take-sheet.page.tsx";
-import { mostTold, sheetTexts } from "./sheet.words.ts";
+import { mostTold, sheetTexts } from "./sheet.messages.ts";
 
 const dependencies = [
   providers.clock,

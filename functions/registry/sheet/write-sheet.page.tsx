@@ -1,12 +1,12 @@
 import type { RegistrySheet } from "../../../schemas/registry-sheet.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { mostTold, sheetWords } from "./sheet.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { mostTold, sheetWords } from "./sheet.messages.ts";
 
 type Props = {
   readonly frame: Frame;

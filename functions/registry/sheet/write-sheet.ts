@@ -1,10 +1,10 @@
 import { Id, Line } from "../../../schemas/primitives.ts";
 import type { RegistrySheet } from "../../../schemas/registry-sheet.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { IllegalMove, NotFound, StaleWrite } from "../../frame/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
 import { keeperOf, keptProvinces } from "../kept-provinces.ts";
 import { WriteSheetPage, WritingSheetPage } from "./write-sheet.page.tsx";
 

@@ -1,5 +1,5 @@
-import type { Frame } from "../../frame/pure/frame.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
 import { type SetupFacts, type SetupTask, setupTasks } from "./setup.rules.ts";
 
 /** Whether somebody is shown what is left to do: an administrator, unless this is a demonstration. */

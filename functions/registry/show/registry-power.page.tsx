@@ -1,15 +1,15 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime, shortDate } from "../../frame/pure/dates.ts";
-import { agreeWords } from "../agree/agree.words.ts";
-import { mergeWords } from "../merge/merge.words.ts";
-import { mergerLine } from "../merger.rules.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime, shortDate } from "../../../schemas/values/dates.ts";
+import { agreeWords } from "../agree/agree.messages.ts";
+import { mergeWords } from "../merge/merge.messages.ts";
+import { mergerLine } from "../../../schemas/rules/merger.rules.ts";
 import { changeLines } from "../regulate/regulation.rules.ts";
-import { powerWords } from "./power.words.ts";
+import { powerWords } from "./power.messages.ts";
 import type { RegistryView } from "./registry-view.rules.ts";
-import { registryWords } from "./registry.words.ts";
+import { registryWords } from "./registry.messages.ts";
 
 /** That a proposal was sent, and who may agree to it. */
 export const ProposedNotice = ({ frame, proposed }: Pick<RegistryView, "frame" | "proposed">) => {

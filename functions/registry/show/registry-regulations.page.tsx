@@ -1,13 +1,13 @@
 import { regulations, type Regulation } from "../../../schemas/catalogue/regulations.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import { regulateWords } from "../regulate/regulate.words.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import { regulateWords } from "../regulate/regulate.messages.ts";
 import { changeLines } from "../regulate/regulation.rules.ts";
 import { RulesInForce } from "./rules-in-force.page.tsx";
-import { registryWords } from "./registry.words.ts";
+import { registryWords } from "./registry.messages.ts";
 
 type Props = {
   readonly language: Language;

@@ -1,11 +1,11 @@
 import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
 import { RoleName } from "../../../schemas/registry.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { SelectField, TextField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField, TextField } from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
 import type { ListedRole, RegistryView } from "./registry-view.rules.ts";
-import { registryWords } from "./registry.words.ts";
+import { registryWords } from "./registry.messages.ts";
 
 type Props = Pick<RegistryView, "frame" | "roles" | "moreRoles" | "filter" | "mayHandOver">;
 

@@ -9,8 +9,8 @@ import {
 } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { bareName } from "../../frame/pure/plain-text.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { bareName } from "../../../schemas/values/plain-text.ts";
 import type { SetupTask } from "./setup.rules.ts";
 
 /** What the registry shows on a day. */

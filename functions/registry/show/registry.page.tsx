@@ -1,17 +1,17 @@
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { LinkList } from "../../frame/parts/link-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import { mergeWords } from "../merge/merge.words.ts";
-import { regulateWords } from "../regulate/regulate.words.ts";
-import { scaleWords } from "../scale/scale.words.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import { mergeWords } from "../merge/merge.messages.ts";
+import { regulateWords } from "../regulate/regulate.messages.ts";
+import { scaleWords } from "../scale/scale.messages.ts";
 import { SetupList } from "./setup-list.page.tsx";
 import { ProposedNotice, RegistryPower } from "./registry-power.page.tsx";
 import { RegistryRegulations, ValidityCell } from "./registry-regulations.page.tsx";
 import { RegistryRoles } from "./registry-roles.page.tsx";
 import type { RegistryView } from "./registry-view.rules.ts";
-import { registryWords } from "./registry.words.ts";
+import { registryWords } from "./registry.messages.ts";
 
 /** Who holds which role; clusters of the year; seasons, campaigns and regulations. */
 export const RegistryPage = (props: RegistryView) => {

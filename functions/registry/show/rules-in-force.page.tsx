@@ -1,12 +1,12 @@
 import { awardCodes } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { ruleFor } from "../../votes/applicable-rule.rules.ts";
 import { describePassing, describeSource } from "../../votes/describe-rule.rules.ts";
-import { regulateWords } from "../regulate/regulate.words.ts";
+import { regulateWords } from "../regulate/regulate.messages.ts";
 import { votingBodiesOf } from "../regulate/regulation.rules.ts";
 
 type Props = {

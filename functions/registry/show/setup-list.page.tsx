@@ -1,7 +1,7 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { TaskList } from "../../frame/parts/task-list.tsx";
+import { TaskList } from "../../platform/components/task-list.tsx";
 import type { SetupTask } from "./setup.rules.ts";
-import { setupWords } from "./setup.words.ts";
+import { setupWords } from "./setup.messages.ts";
 
 type Props = { readonly language: Language; readonly tasks: readonly SetupTask[] };
 

@@ -13,7 +13,7 @@ import {
 } from "./provinces.rules.ts";
 import { rotation, type Rotation, type Win } from "./rotation.rules.ts";
 import { shares, type Shares } from "./shares.rules.ts";
-import { mostOppositeFirst } from "./votes-and-scores.rules.ts";
+import { mostOppositeFirst } from "../../../schemas/rules/votes-and-scores.rules.ts";
 
 /** All that a report is made of, as it was read. */
 export type Material = {

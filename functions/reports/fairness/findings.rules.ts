@@ -2,7 +2,7 @@ import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fair
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Comparison } from "../../../schemas/report-sums.ts";
 import type { ClusterRotation } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
 import { exceeds, type Shares } from "./shares.rules.ts";
 
 /** What the figures of one cluster say, a sentence each; the page and the sheet say the same. */

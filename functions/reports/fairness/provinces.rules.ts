@@ -1,8 +1,8 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { inForce } from "../../frame/pure/dates.ts";
-import { heirsOn } from "../../alliances/mergers.rules.ts";
+import { inForce } from "../../../schemas/values/dates.ts";
+import { heirsOn } from "../../../schemas/rules/successors.rules.ts";
 
 /** How one province fared: dossiers sent in, those of them that came to an end, awards on record. */
 export type ProvinceStanding = AllianceLine & {

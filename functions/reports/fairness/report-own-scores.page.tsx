@@ -1,8 +1,8 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
 import type { FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.words.ts";
-import { ownScoresWords } from "./own-scores.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
+import { ownScoresWords } from "./own-scores.messages.ts";
 
 type Props = { readonly language: Language; readonly report: Pick<FairnessReport, "ownScores"> };
 

@@ -1,8 +1,8 @@
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
 import type { ClusterRotation, FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
 import { rotationFindings } from "./findings.rules.ts";
 import type { AllianceLine, ProvinceStanding } from "./provinces.rules.ts";
 

@@ -3,10 +3,10 @@ import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Comparison } from "../../../schemas/report-sums.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
 import { comparisonFindings } from "./findings.rules.ts";
 
 type Props = { readonly language: Language; readonly report: FairnessReport };

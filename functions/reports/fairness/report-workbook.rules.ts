@@ -3,11 +3,11 @@ import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Sheet, SheetCell, Workbook } from "../../../schemas/papers/workbook.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
 import { comparisonFindings, rotationFindings, shareFindings } from "./findings.rules.ts";
-import { ownScoresWords } from "./own-scores.words.ts";
+import { ownScoresWords } from "./own-scores.messages.ts";
 import { shareRows } from "./shares.rules.ts";
 
 /** The report as tables, every row of it, each table with the sentences that say how it is counted. */

@@ -1,7 +1,7 @@
 import type { NamedShare } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { fairnessWords } from "./fairness.words.ts";
+import { fairnessWords } from "./fairness.messages.ts";
 import type { Part } from "./rotation.rules.ts";
 
 /** Parts of those who were nominated, and of those of them who were chosen. */

@@ -5,10 +5,10 @@ import type { Workbook } from "../../../schemas/papers/workbook.ts";
 import type { WordTable } from "../../../schemas/papers/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
-import { shortDate } from "../../frame/pure/dates.ts";
+import { shortDate } from "../../../schemas/values/dates.ts";
 import { lastDayOf } from "./period.rules.ts";
 import { allOf, type Granted, grantedIn, type Results } from "./results.rules.ts";
-import { resultsWords } from "./results.words.ts";
+import { resultsWords } from "./results.messages.ts";
 import { statisticalSheets } from "./statistical-form.rules.ts";
 
 /** Every table of the report, for the page, the sheet and the Word file alike; empty ones too. */

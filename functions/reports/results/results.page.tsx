@@ -1,17 +1,17 @@
 import type { SheetCell } from "../../../schemas/papers/workbook.ts";
 import type { WordTable } from "../../../schemas/papers/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { SelectField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { seasonWords } from "../season/season.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField } from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { seasonWords } from "../season/season.messages.ts";
 import { lastDayOf, parts, periodQuery } from "./period.rules.ts";
 import type { Results } from "./results.rules.ts";
-import { resultsWords } from "./results.words.ts";
+import { resultsWords } from "./results.messages.ts";
 import { resultTables } from "./result-tables.rules.ts";
 import { writtenOut } from "./written-out.rules.ts";
 

@@ -1,7 +1,7 @@
 import { awardOf } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import { stageOf } from "../../../schemas/catalogue/stages.ts";
-import { dayInWords } from "../../frame/pure/dates.ts";
+import { dayInWords } from "../../../schemas/values/dates.ts";
 import { inPapers, lastDayOf } from "./period.rules.ts";
 import {
   allOf,

@@ -2,7 +2,7 @@ import { revisionWorkingDays, stageOf } from "../../../schemas/catalogue/stages.
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { StageSum } from "../../../schemas/report-sums.ts";
 import type { Waiting } from "../../../schemas/stage.ts";
-import { workingDaysBetween } from "../../frame/pure/working-days.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 
 /** What a place has dealt with, and how much of it late. */
 export type Past = Pick<

@@ -2,16 +2,16 @@ import { stageOf } from "../../../schemas/catalogue/stages.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Waiting } from "../../../schemas/stage.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { SelectField } from "../../frame/parts/field.tsx";
-import { FilterRow } from "../../frame/parts/filter-row.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { dateAndTime, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { deskSeat } from "../../frame/pure/permissions.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField } from "../../platform/components/field.tsx";
+import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { dateAndTime, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { deskSeat } from "../../platform/pure/permissions.ts";
 import type { DueDay } from "./forecast.rules.ts";
 import { heldMost, type Stand } from "./season.rules.ts";
-import { seasonWords } from "./season.words.ts";
+import { seasonWords } from "./season.messages.ts";
 
 /** Whose turn it is, in words. */
 export type PlaceNames = (place: Pick<Waiting, "awaited" | "placeId">) => {

@@ -1,6 +1,6 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Waiting } from "../../../schemas/stage.ts";
-import { workingDaysBetween } from "../../frame/pure/working-days.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DueDay } from "./forecast.rules.ts";
 
 /** The longest of each age, in working days; whoever waits longer is of the last. */

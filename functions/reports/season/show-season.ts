@@ -1,17 +1,17 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import type { Waiting } from "../../../schemas/stage.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { Forbidden } from "../../frame/pure/errors.ts";
-import { reportSeat } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { reportSeat } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { forecast, isKnownEnough } from "./forecast.rules.ts";
 import { type PlaceNames, SeasonPage } from "./season.page.tsx";
 import { standsIn } from "./season.rules.ts";
-import { seasonWords } from "./season.words.ts";
+import { seasonWords } from "./season.messages.ts";
 
 /** Days of the forecast that are shown, the next ones. */
 const mostDays = 10;

@@ -3,7 +3,7 @@ import type { StageOutcome } from "../../../schemas/nomination.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { resultSentence } from "../results.rules.ts";
 import type { PublishedResult } from "../secrecy.rules.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 
 /** What a result means for its nomination: the end of its stage, if anything was decided, and a line on its timeline. */
 type Announcement = {

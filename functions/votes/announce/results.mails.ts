@@ -1,11 +1,11 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { Block } from "../../frame/mails/letter.ts";
-import { after, dayOf, longDate } from "../../frame/pure/dates.ts";
+import type { Block } from "../../platform/mails/letter.ts";
+import { after, dayOf, longDate } from "../../../schemas/values/dates.ts";
 import { finalResults, resultSentence } from "../results.rules.ts";
 import { paragraph, sessionFacts, sessionLetter, type SessionReader } from "../session.mails.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 
 const words = {
   subject: (title: string) => `Đã có kết quả: ${title}`,

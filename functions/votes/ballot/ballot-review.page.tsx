@@ -1,13 +1,13 @@
 import type { Answer, SessionHead } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { HiddenAnswers } from "../hidden-answers.page.tsx";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import type { BallotPaper } from "./ballot.rules.ts";
-import { ballotWords } from "./ballot.words.ts";
+import { ballotWords } from "./ballot.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -4,17 +4,22 @@ import {
   type EarlierAwards,
   type SessionHead,
 } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ErrorSummary, type FieldError, HiddenNonce, TextArea } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  HiddenNonce,
+  TextArea,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import { awardTitle, historySentence } from "../../nominations/past-awards.rules.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import type { AnswerError, BallotPaper, TypedAnswers } from "./ballot.rules.ts";
-import { ballotWords, scoresInWords } from "./ballot.words.ts";
+import { ballotWords, scoresInWords } from "./ballot.messages.ts";
 
 type Props = {
   readonly frame: Frame;

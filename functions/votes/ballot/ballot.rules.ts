@@ -7,7 +7,7 @@ import {
   type Session,
   type Voter,
 } from "../../../schemas/session.ts";
-import { candidatesOf, hasPlaces, placesOf } from "../rounds.rules.ts";
+import { candidatesOf, hasPlaces, placesOf } from "../../../schemas/rules/rounds.rules.ts";
 
 /** What one voter may answer in a round: every nominee, some of whom are not the voter's to judge. */
 export type BallotPaper = {

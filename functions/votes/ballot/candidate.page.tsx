@@ -2,19 +2,19 @@ import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
 import type { Pledge } from "../../../schemas/pledge.ts";
 import type { ScoreSheet } from "../../../schemas/scores.ts";
 import type { Candidate, EarlierAwards } from "../../../schemas/session.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { Consulted } from "../../nominations/ask/offices.rules.ts";
 import type { AnsweredObjection } from "../../nominations/objections/objections.rules.ts";
 import { awardTitle, historySentence } from "../../nominations/past-awards.rules.ts";
 import { PledgeFacts } from "../../campaigns/pledge-facts.page.tsx";
-import { pledgeWords } from "../../campaigns/pledge.words.ts";
+import { pledgeWords } from "../../campaigns/pledge.messages.ts";
 import { ConsultedOffices, PublicObjections } from "../../nominations/questions.page.tsx";
 import { ScoreTable } from "../../nominations/scores.page.tsx";
-import { scoreWords } from "../../nominations/scores/scores.words.ts";
-import { writtenRow } from "../../nominations/confirm/writing.words.ts";
-import { ballotWords } from "./ballot.words.ts";
+import { scoreWords } from "../../nominations/scores/scores.messages.ts";
+import { writtenRow } from "../../nominations/confirm/writing.messages.ts";
+import { ballotWords } from "./ballot.messages.ts";
 import { DossierFiles } from "../../nominations/dossier-parts.page.tsx";
 
 type Props = {

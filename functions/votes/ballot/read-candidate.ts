@@ -1,17 +1,17 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import { showDeadLink } from "../../frame/links/dead-link.ts";
-import { followLink } from "../../frame/links/follow-link.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { followLink } from "../../auth/follow-link.ts";
 import { consultedIn } from "../../nominations/ask/offices.rules.ts";
 import { objectionsIn } from "../../nominations/objections/objections.rules.ts";
 import { openSealedFile } from "../../nominations/open-sealed-file.ts";
 import { awardsOnList } from "../../nominations/past-awards.ts";
 import { pledgeFor } from "../../campaigns/pledged.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { filesOfVersion } from "../../nominations/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
 

@@ -1,9 +1,9 @@
 import type { OpinionEnd } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot, RoundKey, Session } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import type { World } from "../../world.ts";
+import type { World } from "../../ports/deps.ts";
 import { ballotPaper } from "../ballot/ballot.rules.ts";
-import { votersOf } from "../rounds.rules.ts";
+import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
 import { seatedIn } from "../seats.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Answer, Candidate, CandidateResult, Session } from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { candidatesOf, hasPlaces, poolsOf, votersOf } from "../rounds.rules.ts";
+import { candidatesOf, hasPlaces, poolsOf, votersOf } from "../../../schemas/rules/rounds.rules.ts";
 import { type Count, countAnswers, quorumForAll } from "../thresholds.rules.ts";
 
 /** The opened ballots of a round, and what became of the list meanwhile. */

@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dueAfter } from "../../frame/pure/working-days.ts";
-import type { World } from "../../world.ts";
+import { dueAfter } from "../../../schemas/values/working-days.ts";
+import type { World } from "../../ports/deps.ts";
 import { moveClosing } from "../alter-session.ts";
 import { pendingOf } from "../pending-ballots.ts";
 import { deputiesIn } from "../seats.ts";

@@ -1,17 +1,22 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { AbsenceRule } from "../../../schemas/catalogue/absence-rules.ts";
 import type { Session, SessionHead, Voter } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { untickedError } from "../../frame/parts/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { candidatesOf } from "../rounds.rules.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { untickedError } from "../../platform/components/consent.tsx";
+import {
+  CheckboxField,
+  ErrorSummary,
+  HiddenNonce,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
 import type { DeputyForm, DeputyFormError } from "./deputy.rules.ts";
-import { deputyWords } from "./deputy.words.ts";
+import { deputyWords } from "./deputy.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,10 +1,11 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { SeatingOutcome, World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { SeatingOutcome } from "../../ports/ballots.ts";
+import type { World } from "../../ports/deps.ts";
 import { askingDeputy } from "../ballot-link.ts";
-import { candidatesOf } from "../rounds.rules.ts";
+import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
 import { deputyNamed, mandateEnded } from "../seats.mails.ts";
 import { mayNotStandIn } from "../seats.rules.ts";
 import { changeSeats, recusalsOf, type Seats } from "../seats.ts";

@@ -1,13 +1,13 @@
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import { seatOf } from "../../frame/pure/permissions.ts";
-import { show, type Reply } from "../../frame/reply.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import { seatOf } from "../../platform/pure/permissions.ts";
+import { show, type Reply } from "../../platform/reply.ts";
 import { seenSessions } from "../find-session.ts";
 import { bodiesOf } from "../session-body.rules.ts";
 import { anybodyWaits } from "../session-nominations.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
 
 const dependencies = [

@@ -1,16 +1,16 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dayOf } from "../../frame/pure/dates.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { EntryLists } from "../entry-lists.page.tsx";
-import { receiptWords } from "../receipts/receipts.words.ts";
+import { receiptWords } from "../receipts/receipts.messages.ts";
 import { finalResults, resultSentence } from "../results.rules.ts";
 import type { PublishedResult } from "../secrecy.rules.ts";
-import { voteWords } from "../votes.words.ts";
-import { sessionWords } from "./sessions.words.ts";
+import { voteWords } from "../votes.messages.ts";
+import { sessionWords } from "./sessions.messages.ts";
 
 type Props = { readonly language: Language; readonly session: Session };
 

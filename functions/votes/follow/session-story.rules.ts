@@ -1,9 +1,9 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import { sessionActWords } from "../run/session-acts.words.ts";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { sessionActWords } from "../run/session-acts.messages.ts";
 import { passingsOf } from "../seats.rules.ts";
-import { seatWords } from "../seats.words.ts";
+import { seatWords } from "../seats.messages.ts";
 
 /** One fact of a session, as a summary shows it. */
 type SessionFact = { readonly label: string; readonly value: string };

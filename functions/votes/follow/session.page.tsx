@@ -1,24 +1,24 @@
 import type { BallotBox, Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { LinkList } from "../../frame/parts/link-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { StateTag } from "../../frame/parts/state-tag.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { opinionStory, type ToldOpinion } from "../opinion/opinion-story.rules.ts";
-import { opinionWords } from "../opinion/opinion.words.ts";
+import { opinionWords } from "../opinion/opinion.messages.ts";
 import { lastTie } from "../results.rules.ts";
-import { candidatesOf, type ShownState } from "../rounds.rules.ts";
-import { sessionActWords } from "../run/session-acts.words.ts";
+import { candidatesOf, type ShownState } from "../../../schemas/rules/rounds.rules.ts";
+import { sessionActWords } from "../run/session-acts.messages.ts";
 import { asCounted } from "../seats.rules.ts";
 import { SessionResultPart } from "./session-result.page.tsx";
 import { sessionStory } from "./session-story.rules.ts";
 import { stateShapes } from "./sessions.page.tsx";
-import { sessionWords } from "./sessions.words.ts";
+import { sessionWords } from "./sessions.messages.ts";
 import { Unreached } from "./unreached.page.tsx";
 
 type Props = {

@@ -1,14 +1,14 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../../schemas/registry.ts";
 import type { SessionHead } from "../../../schemas/session.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { type ShapeName, StateTag } from "../../frame/parts/state-tag.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { shownState, type ShownState } from "../rounds.rules.ts";
-import { sessionWords } from "./sessions.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { shownState, type ShownState } from "../../../schemas/rules/rounds.rules.ts";
+import { sessionWords } from "./sessions.messages.ts";
 
 /** A season with what the viewer may see and open in it. */
 export type SeasonSessions = {

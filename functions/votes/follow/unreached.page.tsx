@@ -1,9 +1,9 @@
 import type { Session } from "../../../schemas/session.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { deskSeat } from "../../frame/pure/permissions.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { sessionWords } from "./sessions.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { deskSeat } from "../../platform/pure/permissions.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { sessionWords } from "./sessions.messages.ts";
 
 type Props = {
   readonly frame: Frame;

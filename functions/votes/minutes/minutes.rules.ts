@@ -4,13 +4,13 @@ import type { MinutesMember, MinutesPaper } from "../../../schemas/papers/paper.
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
-import { dayInWords, dayOf, inForce, momentInWords } from "../../frame/pure/dates.ts";
+import { dayInWords, dayOf, inForce, momentInWords } from "../../../schemas/values/dates.ts";
 import { basesByHand, regulationBases } from "../../nominations/letter/bases.rules.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { opinionStory } from "../opinion/opinion-story.rules.ts";
 import { finalResults, lastTie } from "../results.rules.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import {
   type MinutesFacts,
   minutesOfMembers,
@@ -18,7 +18,7 @@ import {
   minutesOfSigners,
 } from "./minutes-people.rules.ts";
 import { minutesOfConclusion, minutesOfRound } from "./minutes-results.rules.ts";
-import { minutesWords as words } from "./minutes.words.ts";
+import { minutesWords as words } from "./minutes.messages.ts";
 
 /** The minutes of an announced session, to be signed; nothing in them is written by hand. */
 export const minutesOf = (facts: MinutesFacts): MinutesPaper => {

@@ -3,7 +3,7 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { Extension } from "../../../schemas/session-acts.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import {
   beforeVoting,
   deadline,

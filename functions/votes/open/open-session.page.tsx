@@ -2,16 +2,21 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Candidate, Voter } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { CheckboxGroup } from "../../frame/parts/choices.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary, HiddenNonce, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import {
+  ErrorSummary,
+  HiddenNonce,
+  TextArea,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { openingWords } from "./opening.words.ts";
+import { openingWords } from "./opening.messages.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
 import type { WhyNotListed } from "./why-not-listed.rules.ts";
 

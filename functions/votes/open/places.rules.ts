@@ -1,7 +1,7 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
 import type { PlacesByKind } from "../../../schemas/vote-rule.ts";
 import { finalResults } from "../results.rules.ts";
-import { hasPlaces, isUnderWay, withPlaceKinds } from "../rounds.rules.ts";
+import { hasPlaces, isUnderWay, withPlaceKinds } from "../../../schemas/rules/rounds.rules.ts";
 
 /** What limits the flags of a cluster in one season. */
 type Quota = {

@@ -10,9 +10,9 @@ import {
 } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { after, dayOf } from "../../frame/pure/dates.ts";
-import { atWork } from "../../frame/pure/working-days.ts";
-import { openingWords } from "./opening.words.ts";
+import { after, dayOf } from "../../../schemas/values/dates.ts";
+import { atWork } from "../../../schemas/values/working-days.ts";
+import { openingWords } from "./opening.messages.ts";
 
 /** The form as it was filled in. */
 export type SessionForm = {

@@ -5,7 +5,7 @@ import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
 import type { Candidate, Voter } from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
-import { dayOf, inForce } from "../../frame/pure/dates.ts";
+import { dayOf, inForce } from "../../../schemas/values/dates.ts";
 import { reachOf } from "../thresholds.rules.ts";
 
 /** Why a nomination that waits cannot go on the list of a session. */

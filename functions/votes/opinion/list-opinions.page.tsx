@@ -1,11 +1,11 @@
 import type { SessionHead } from "../../../schemas/session.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { LinkList } from "../../frame/parts/link-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { OpinionReader } from "../session-body.rules.ts";
 import type { OpinionStanding } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { opinionWords } from "./opinion.messages.ts";
 
 /** A member as far as this page may tell. */
 export type AbsentMember = {

@@ -1,12 +1,13 @@
 import type { Session } from "../../../schemas/session.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { findOpinionSession } from "../find-session.ts";
-import { votersOf } from "../rounds.rules.ts";
-import { absenceRuleFor, asHeld } from "../seats.rules.ts";
+import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
+import { absenceRuleFor } from "../seats.rules.ts";
+import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
 import { standingOf } from "./opinion.rules.ts";
 

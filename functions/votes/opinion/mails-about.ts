@@ -2,11 +2,12 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { dayOf } from "../../frame/pure/dates.ts";
-import type { SeatHolder, World } from "../../world.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
+import type { World } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry.ts";
 import { ballotAddress, ballotLink } from "../ballot-link.ts";
-import { candidatesOf } from "../rounds.rules.ts";
-import { asHeld } from "../seats.rules.ts";
+import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
+import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
 import { seatedIn } from "../seats.ts";
 import type { OpinionReader } from "../session-body.rules.ts";
 import type { SessionReader } from "../session.mails.ts";

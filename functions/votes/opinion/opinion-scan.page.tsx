@@ -1,12 +1,12 @@
 import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { FileList, FileRow } from "../../frame/parts/file-list.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { UploadForm, type StoreForm } from "../../frame/parts/upload-form.tsx";
-import { filesWords } from "../../nominations/papers/files.words.ts";
-import { refusalWords } from "../../nominations/papers/refusals.words.ts";
+import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { UploadForm, type StoreForm } from "../../platform/components/upload-form.tsx";
+import { filesWords } from "../../nominations/papers/files.messages.ts";
+import { refusalWords } from "../../nominations/papers/refusals.messages.ts";
 import type { AwaitedScan } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { opinionWords } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {

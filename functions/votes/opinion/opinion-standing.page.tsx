@@ -2,11 +2,11 @@ import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SessionHead, Voter } from "../../../schemas/session.ts";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice, type NoticeKind } from "../../frame/parts/notice.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import type { OpinionStanding } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { opinionWords } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 /** How a paper stands for whoever reads it, with the names on which two readings differ. */

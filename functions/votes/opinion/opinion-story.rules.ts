@@ -1,7 +1,7 @@
 import type { OpinionEnd } from "../../../schemas/ballots/ballot-box.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { opinionWords } from "./opinion.messages.ts";
 
 /** A paper as everybody of the session may know of it: who read it, and what became of it; not whose it is. */
 export type ToldOpinion = Omit<OpinionEnd, "end" | "personId"> & Partial<Pick<OpinionEnd, "end">>;

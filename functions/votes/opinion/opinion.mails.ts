@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import {
   deadline,
   paragraph,

@@ -1,20 +1,25 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { Choice, type SessionHead, type Voter } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { RadioGroup } from "../../frame/parts/choices.tsx";
-import { ErrorSummary, type FieldError, HiddenNonce, TextArea } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import type { StoreForm } from "../../frame/parts/upload-form.tsx";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { RadioGroup } from "../../platform/components/choices.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  HiddenNonce,
+  TextArea,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import type { StoreForm } from "../../platform/components/upload-form.tsx";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { AnswerError, BallotPaper, TypedAnswers } from "../ballot/ballot.rules.ts";
-import { ballotWords } from "../ballot/ballot.words.ts";
+import { ballotWords } from "../ballot/ballot.messages.ts";
 import type { OpinionReader } from "../session-body.rules.ts";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import { OpinionScanPart } from "./opinion-scan.page.tsx";
 import { OpinionStandingPart, type ShownStanding } from "./opinion-standing.page.tsx";
 import type { AwaitedScan, Difference } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { opinionWords } from "./opinion.messages.ts";
 
 type Props = {
   readonly frame: Frame;

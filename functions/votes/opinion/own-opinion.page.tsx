@@ -1,17 +1,17 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { PaperReading } from "../../../schemas/ballots/written-opinion.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { untickedError } from "../../frame/parts/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import type { Frame } from "../../frame/pure/frame.ts";
-import { ballotWords } from "../ballot/ballot.words.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { untickedError } from "../../platform/components/consent.tsx";
+import { CheckboxField, ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import type { Frame } from "../../platform/pure/page-context.ts";
+import { ballotWords } from "../ballot/ballot.messages.ts";
 import { HiddenAnswers } from "../hidden-answers.page.tsx";
-import { candidatesOf } from "../rounds.rules.ts";
-import { voteWords } from "../votes.words.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
+import { voteWords } from "../votes.messages.ts";
+import { opinionWords } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 type Props = {

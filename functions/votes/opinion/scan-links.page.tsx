@@ -1,7 +1,7 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { filesWords } from "../../nominations/papers/files.words.ts";
-import { opinionWords } from "./opinion.words.ts";
+import { filesWords } from "../../nominations/papers/files.messages.ts";
+import { opinionWords } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {

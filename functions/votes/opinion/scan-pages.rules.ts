@@ -1,5 +1,5 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
 
 /** The files of a scanned opinion, in order. */
 export const scanPages = (scan: PinnedScan): readonly PinnedScan[] => [

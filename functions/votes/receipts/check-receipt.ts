@@ -1,10 +1,10 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type Visit } from "../../frame/page.ts";
-import { show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type Visit } from "../../platform/page.ts";
+import { show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { ReceiptFormPage, ReceiptStandingPage } from "./receipts.page.tsx";
 import {
   readReceipt,
@@ -13,7 +13,7 @@ import {
   type ReceiptStanding,
   roundsOfReceipts,
 } from "./receipts.rules.ts";
-import { receiptWords } from "./receipts.words.ts";
+import { receiptWords } from "./receipts.messages.ts";
 
 type Asked = Pick<Visit, "method" | "frame" | "query" | "form">;
 

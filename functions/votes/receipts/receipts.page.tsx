@@ -1,16 +1,16 @@
 import type { Session, SessionHead } from "../../../schemas/session.ts";
-import { Button } from "../../frame/parts/button.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary, type FieldError, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import type { Frame } from "../../frame/pure/frame.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import type { Frame } from "../../platform/pure/page-context.ts";
 import { EntryLists } from "../entry-lists.page.tsx";
-import { voteWords } from "../votes.words.ts";
+import { voteWords } from "../votes.messages.ts";
 import type { ReceiptStanding } from "./receipts.rules.ts";
-import { receiptWords } from "./receipts.words.ts";
+import { receiptWords } from "./receipts.messages.ts";
 
 type Props = {
   readonly frame: Frame;

@@ -1,15 +1,15 @@
 import type { Session } from "../../../schemas/session.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import { reportResumeFailure } from "../../frame/report-failure.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { reportResumeFailure } from "../../platform/report-failure.ts";
+import type { World } from "../../ports/deps.ts";
 import { moveClosing } from "../alter-session.ts";
 import { findRunSession } from "../find-session.ts";
 import { pendingOf } from "../pending-ballots.ts";
 import { CloseSessionPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.words.ts";
+import { sessionActWords } from "./session-acts.messages.ts";
 
 type ActVisit = Pick<SignedInVisit, "method" | "params" | "frame" | "viewer">;
 

@@ -1,6 +1,6 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import {
   beforeVoting,
   deadline,

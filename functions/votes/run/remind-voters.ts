@@ -1,23 +1,23 @@
 import type { Session, Voter } from "../../../schemas/session.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { inject } from "../../frame/given.ts";
-import { page, type SignedInVisit } from "../../frame/page.ts";
-import { StaleWrite } from "../../frame/pure/errors.ts";
-import { fewAtOnce } from "../../frame/pure/few-at-once.ts";
-import { seeOther, show, type Reply } from "../../frame/reply.ts";
-import type { World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type SignedInVisit } from "../../platform/page.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import type { World } from "../../ports/deps.ts";
 import { ballotAsked } from "../ballot-asked.mails.ts";
 import { askingDeputy, ballotAddress, ballotLink } from "../ballot-link.ts";
 import { findRunSession } from "../find-session.ts";
 import { pendingOf } from "../pending-ballots.ts";
-import { shownState } from "../rounds.rules.ts";
-import { asHeld } from "../seats.rules.ts";
+import { shownState } from "../../../schemas/rules/rounds.rules.ts";
+import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
 import { deputiesIn } from "../seats.ts";
 import { ballotReaders, mailId } from "../session.mails.ts";
 import { unreachedVoters } from "../unreached.rules.ts";
 import { ballotReminded } from "./remind-voters.mails.ts";
 import { RemindVotersPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.words.ts";
+import { sessionActWords } from "./session-acts.messages.ts";
 
 type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "viewer">;
 

@@ -1,14 +1,19 @@
 import type { Child } from "hono/jsx";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { ButtonLink } from "../../frame/parts/button.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { ErrorSummary, type FieldError, TextArea, TextField } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
-import { sessionActWords } from "./session-acts.words.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import {
+  ErrorSummary,
+  type FieldError,
+  TextArea,
+  TextField,
+} from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { sessionActWords } from "./session-acts.messages.ts";
 
 type Props = {
   readonly frame: Frame;

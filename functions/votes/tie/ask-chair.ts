@@ -4,14 +4,15 @@ import { linkPlace, type Mail } from "../../../schemas/mail.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { AskChairInput, Parked } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { after, dayOf } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { step } from "../../frame/step.ts";
-import type { SeatHolder, World } from "../../world.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { after, dayOf } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { step } from "../../platform/step.ts";
+import type { World } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry.ts";
 import { lastTie } from "../results.rules.ts";
-import { recusedFrom } from "../seats.rules.ts";
+import { recusedFrom } from "../../../schemas/rules/current-voters.rules.ts";
 import { chairAsked } from "./chair.mails.ts";
 
 const dependencies = [

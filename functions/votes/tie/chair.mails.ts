@@ -2,7 +2,7 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dateAndTime, dayOf, shortDate } from "../../frame/pure/dates.ts";
+import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
 import { lastTie } from "../results.rules.ts";
 import { mailId, paragraph, sessionFacts, sessionLetter } from "../session.mails.ts";
 

@@ -1,6 +1,6 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose, type Id } from "../../../schemas/primitives.ts";
-import type { PlacePool } from "../rounds.rules.ts";
+import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
 
 /** What the chair may choose from: the tied nominees who are still here, and the places left. */
 export type ChairPaper = {

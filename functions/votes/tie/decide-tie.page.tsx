@@ -1,17 +1,17 @@
 import type { Session } from "../../../schemas/session.ts";
-import { CheckboxGroup, RadioGroup } from "../../frame/parts/choices.tsx";
-import { ConfirmStep } from "../../frame/parts/confirm-step.tsx";
-import { DataTable } from "../../frame/parts/data-table.tsx";
-import { ErrorSummary, TextArea } from "../../frame/parts/field.tsx";
-import { Layout, PageHead } from "../../frame/parts/layout.tsx";
-import { Notice } from "../../frame/parts/notice.tsx";
-import { SummaryList } from "../../frame/parts/summary-list.tsx";
-import { dateAndTime } from "../../frame/pure/dates.ts";
-import { type Frame, pathOf } from "../../frame/pure/frame.ts";
+import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
+import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
 import type { ChairError, ChairPaper } from "./chair.rules.ts";
-import type { PlacePool } from "../rounds.rules.ts";
+import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
 import { publishedResults } from "../secrecy.rules.ts";
-import { chairWords } from "./chair.words.ts";
+import { chairWords } from "./chair.messages.ts";
 
 type Props = {
   readonly frame: Frame;

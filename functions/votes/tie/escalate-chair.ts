@@ -1,10 +1,10 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/steps.ts";
-import * as providers from "../../adapters/real-world.ts";
-import { type DepsFrom, inject } from "../../frame/given.ts";
-import { after, secondsBetween } from "../../frame/pure/dates.ts";
-import { NotFound } from "../../frame/pure/errors.ts";
-import { step } from "../../frame/step.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { after, secondsBetween } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { step } from "../../platform/step.ts";
 
 const dependencies = [providers.clock, providers.mailRecords, providers.sessions];
 

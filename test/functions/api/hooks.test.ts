@@ -10,7 +10,7 @@ import { keepHooks } from "../../../functions/api/hooks/keep-hooks.ts";
 import { HookCall } from "../../../schemas/hook.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { aViewer, visitBy } from "../../support/a-request.ts";
-import { storedWorld, type StoredWorld } from "../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../support/stored-fixture.ts";
 
 type Got = {
   readonly id: string;

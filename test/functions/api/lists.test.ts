@@ -3,7 +3,7 @@ import { AwardsAnswer, listAwards } from "../../../functions/api/list-awards.ts"
 import { listSeasons, SeasonsAnswer } from "../../../functions/api/list-seasons.ts";
 import type { Operation } from "../../../functions/api/operation.ts";
 import { signedIn } from "../../support/invented.ts";
-import { officerWorld } from "../../support/officer-world.ts";
+import { officerWorld } from "../../support/officer-fixture.ts";
 
 const answerOf = async (operation: Operation, params = {}) => {
   const viewer = () => Promise.resolve(signedIn("hoa"));

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { listNominations } from "../../../functions/api/list-nominations.ts";
 import { NominationAnswer, NominationsAnswer } from "../../../functions/api/nomination-answer.ts";
 import { showNomination } from "../../../functions/api/show-nomination.ts";
-import type { Viewer } from "../../../functions/frame/pure/frame.ts";
+import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { flagPapers } from "../../support/a-nomination.ts";
 import { signedIn } from "../../support/invented.ts";

@@ -8,17 +8,17 @@ import {
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { dynamoNominations } from "../../../functions/adapters/dynamo-nominations.ts";
-import { digest, type Key } from "../../../functions/adapters/keys.ts";
-import { drawDecision } from "../../../functions/adapters/paper/draw-decision.ts";
+import type { dynamoNominations } from "../../../functions/adapters/dynamodb/dynamo-nominations.ts";
+import { digest, type Key } from "../../../functions/adapters/dynamodb/keys.ts";
+import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
 import {
   kmsEllipticCheck,
   kmsEllipticSigner,
-} from "../../../functions/adapters/kms-elliptic-key.ts";
-import { s3CastSeals } from "../../../functions/adapters/ballots/s3-cast-seals.ts";
-import { s3Checkpoints } from "../../../functions/adapters/s3-checkpoints.ts";
-import { s3DecisionArchive } from "../../../functions/adapters/s3-decision-archive.ts";
-import { s3DossierFiles } from "../../../functions/adapters/s3-dossier-files.ts";
+} from "../../../functions/adapters/kms/kms-elliptic-key.ts";
+import { s3CastSeals } from "../../../functions/adapters/s3/s3-cast-seals.ts";
+import { s3Checkpoints } from "../../../functions/adapters/s3/s3-checkpoints.ts";
+import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
+import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
 import { kmsDecisionSigner } from "../../../functions/adapters/signature/kms-decision-signer.ts";
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
@@ -28,8 +28,8 @@ import { issueDecision } from "../../../functions/decisions/issue/issue-decision
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
 import { shownDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
-import { sealHeads } from "../../../functions/frame/seal-heads.ts";
-import { dayOf } from "../../../functions/frame/pure/dates.ts";
+import { sealHeads } from "../../../functions/platform/seal-heads.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { closeNomination } from "../../../functions/nominations/stages/close-nomination.ts";
 import { manifest } from "../../../functions/manifest.ts";
 import { kmsSigningKey } from "../../../functions/adapters/signature/kms-signer.ts";
@@ -49,9 +49,9 @@ import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Answer, Choice } from "../../../schemas/session.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
-import { aWorld } from "../../support/a-world.ts";
+import { aWorld } from "../../support/a-fixture.ts";
 import { outbox } from "../../support/outbox.ts";
-import { realStores } from "../../support/stored-world.ts";
+import { realStores } from "../../support/stored-fixture.ts";
 import { newNomination } from "./new-nomination.ts";
 
 const registryFile = RegistryFile.parse({

@@ -1,6 +1,6 @@
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { digest, keys } from "../../../functions/adapters/keys.ts";
+import { digest, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import {
   startAmendment,
   type WantedAmendment,
@@ -11,7 +11,7 @@ import { publishDecision } from "../../../functions/decisions/issue/publish-deci
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
 import { shownDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { dayOf } from "../../../functions/frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { product } from "../../../infra/local/product.ts";
 import { aVisit } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";

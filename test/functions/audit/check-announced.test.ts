@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/keys.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkAnnounced } from "../../../functions/audit/check-announced.rules.ts";
 import type { NominationRecord } from "../../../functions/audit/check-nominations.rules.ts";
-import { chainStart, linked } from "../../../functions/frame/pure/audit-chain.ts";
+import { chainStart, linked } from "../../../schemas/values/audit-chain.ts";
 import { announcedAs } from "../../../functions/votes/announce/announced-as.rules.ts";
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/keys.ts";
-import { entryCode } from "../../../functions/adapters/ballots/seal-ballot.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
+import { entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
 import { checkCount } from "../../../functions/audit/check-count.rules.ts";
 import type { CandidateResult, SessionResult } from "../../../schemas/session.ts";
 import { aCountedSession, digested } from "../../support/a-counted-session.ts";

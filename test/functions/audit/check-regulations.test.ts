@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../functions/adapters/work-table.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { verifyCountedBy, verifySeats } from "../../../functions/audit/verify-seats.ts";
 import { regulationFacts } from "../../../functions/registry/regulate/regulation.rules.ts";
 import { product } from "../../../infra/local/product.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { aSession } from "../../support/a-session.ts";
-import { storedWorld } from "../../support/stored-world.ts";
+import { storedWorld } from "../../support/stored-fixture.ts";
 
 const regulation: VoteRegulation = {
   id: "45-qd",

@@ -7,11 +7,11 @@ import {
 } from "@aws-sdk/client-s3";
 import { generateKeyPairSync, sign } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { boxKeys } from "../../../functions/adapters/ballots/ballot-table.ts";
-import { digest, keys } from "../../../functions/adapters/keys.ts";
+import { boxKeys } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
+import { digest, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { sealRecords } from "../../../functions/audit/seal-records.ts";
-import { sealHeads } from "../../../functions/frame/seal-heads.ts";
-import { canonical, chained, chainStart } from "../../../functions/frame/pure/audit-chain.ts";
+import { sealHeads } from "../../../functions/platform/seal-heads.ts";
+import { canonical, chained, chainStart } from "../../../schemas/values/audit-chain.ts";
 import { tallySession } from "../../../functions/votes/count/tally-session.ts";
 import { product } from "../../../infra/local/product.ts";
 import { SignedCheckpoint } from "../../../schemas/checkpoint.ts";

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { anId } from "../../support/a-session.ts";
 import { aDecidedSeason } from "./a-decided-season.ts";
 

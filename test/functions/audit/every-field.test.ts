@@ -1,7 +1,7 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, QueryCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type Key, keys } from "../../../functions/adapters/keys.ts";
+import { type Key, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkLeft } from "../../../functions/audit/check-left.rules.ts";
 import { checkChains } from "../../../functions/audit/check-nominations.rules.ts";
 import { readable, readRecords } from "../../../functions/audit/read-records.ts";

@@ -2,15 +2,15 @@ import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { parse } from "node-html-parser";
 import { createHash } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
-import { drawDecision } from "../../../functions/adapters/paper/draw-decision.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
 import { checkSignature } from "../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../functions/adapters/signature/kms-decision-signer.ts";
 import { composeDecision } from "../../../functions/decisions/compose-decision.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
 import { product } from "../../../infra/local/product.ts";
 import { aVisit } from "../../support/a-request.ts";
-import { keyInMemory } from "../adapters/paper/key-in-memory.ts";
+import { keyInMemory } from "../adapters/pdf/key-in-memory.ts";
 import { aDecidedSeason } from "./a-decided-season.ts";
 
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");

@@ -1,10 +1,10 @@
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { digest, keys } from "../../../functions/adapters/keys.ts";
+import { digest, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { composeDecision } from "../../../functions/decisions/compose-decision.ts";
 import { shownDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { dayOf } from "../../../functions/frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { anId } from "../../support/a-session.ts";
 import { aVisit } from "../../support/a-request.ts";

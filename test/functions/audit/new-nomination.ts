@@ -1,7 +1,7 @@
-import { digest } from "../../../functions/adapters/keys.ts";
-import { chainStart } from "../../../functions/frame/pure/audit-chain.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
+import { chainStart } from "../../../schemas/values/audit-chain.ts";
 import { submission } from "../../../functions/nominations/submit/submission.rules.ts";
-import type { Nominations } from "../../../functions/world.ts";
+import type { Nominations } from "../../../functions/ports/nominations.ts";
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { anId } from "../../support/a-session.ts";

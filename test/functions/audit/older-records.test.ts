@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/keys.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkLeft } from "../../../functions/audit/check-left.rules.ts";
 import { verifyCheckpoints } from "../../../functions/audit/verify-checkpoints.ts";
-import { chainStart, linked } from "../../../functions/frame/pure/audit-chain.ts";
-import { leftBehind } from "../../../functions/nominations/left-behind.rules.ts";
+import { chainStart, linked } from "../../../schemas/values/audit-chain.ts";
+import { leftBehind } from "../../../schemas/rules/left-behind.rules.ts";
 import { olderOpeningDigest } from "../../../functions/votes/count/check-ballots.rules.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { anId, aSession } from "../../support/a-session.ts";
-import { aWorld } from "../../support/a-world.ts";
+import { aWorld } from "../../support/a-fixture.ts";
 
 const at = "2022-10-01T01:00:00.000Z";
 const ended = aDraft({ id: anId("n", 1), state: "closed", ending: "decided" });

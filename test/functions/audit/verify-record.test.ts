@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
 import { aDecidedSeason } from "./a-decided-season.ts";
 import { anId } from "../../support/a-session.ts";

@@ -4,7 +4,7 @@ import { registerUnit } from "../../../functions/campaigns/register/register-uni
 import { visitBy, visitByLink } from "../../support/a-request.ts";
 import { signedIn } from "../../support/invented.ts";
 import { pageOf } from "../../support/page-reader.ts";
-import type { StoredWorld } from "../../support/stored-world.ts";
+import type { StoredWorld } from "../../support/stored-fixture.ts";
 
 type Fields = Readonly<Record<string, string>>;
 

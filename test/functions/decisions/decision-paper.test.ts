@@ -3,7 +3,7 @@ import {
   decisionPaper,
   type DecisionFacts,
 } from "../../../functions/decisions/decision-paper.rules.ts";
-import { dayInWords } from "../../../functions/frame/pure/dates.ts";
+import { dayInWords } from "../../../schemas/values/dates.ts";
 import { counted, honoured } from "../../../functions/nominations/letter/grant.rules.ts";
 import { basesFor } from "../../../functions/nominations/letter/bases.rules.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";

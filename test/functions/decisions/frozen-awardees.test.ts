@@ -13,7 +13,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeNow, liftNow } from "../../support/freezing.ts";
 import { signedIn } from "../../support/invented.ts";
-import { decisionWorld } from "./decision-world.ts";
+import { decisionWorld } from "./decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 let nominations: Nomination[];

@@ -3,11 +3,11 @@ import { gatherDecision } from "../../../functions/decisions/draft/draft-decisio
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { passWorkOn } from "../../../functions/registry/pass-work-on.ts";
-import { asOneVisit } from "../../../functions/frame/once.ts";
+import { asOneVisit } from "../../../functions/platform/once.ts";
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
 import { anId } from "../../support/a-session.ts";
 import { nearMeter } from "../../support/read-meter.ts";
-import { decisionWorld } from "./decision-world.ts";
+import { decisionWorld } from "./decision-fixture.ts";
 
 const meter = nearMeter();
 const awardees = 48;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { writeWorkbook } from "../../../functions/adapters/write-workbook.ts";
+import { writeWorkbook } from "../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { gatherDecision } from "../../../functions/decisions/draft/draft-decision.ts";
 import { downloadDesk } from "../../../functions/desk/board/download-desk.ts";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
@@ -8,11 +8,11 @@ import { remind } from "../../../functions/desk/remind.ts";
 import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
-import { plainText } from "../../../functions/frame/pure/plain-text.ts";
+import { plainText } from "../../../schemas/values/plain-text.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
 import { aViewer, reviewVisit, visitBy } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { deskWorld } from "../../support/desk-world.ts";
+import { deskWorld } from "../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { NotFound } from "../../../functions/frame/pure/errors.ts";
-import type { Viewer } from "../../../functions/frame/pure/frame.ts";
+import { NotFound } from "../../../functions/platform/pure/errors.ts";
+import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { findReadable } from "../../../functions/nominations/find-nomination.ts";
 import { anId } from "../../support/a-session.ts";
-import { deskWorld } from "../../support/desk-world.ts";
+import { deskWorld } from "../../support/desk-fixture.ts";
 import { signedIn } from "../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

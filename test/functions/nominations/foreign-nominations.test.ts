@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { NotFound } from "../../../functions/frame/pure/errors.ts";
+import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import { flagPapers } from "../../support/a-nomination.ts";
 import { signedIn } from "../../support/invented.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";

@@ -6,7 +6,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { aDraft } from "../../support/a-nomination.ts";
-import { nominationsInMemory } from "../../support/officer-world.ts";
+import { nominationsInMemory } from "../../support/officer-fixture.ts";
 import { registryInMemory } from "../../support/registry-in-memory.ts";
 
 const from = "2020-01-01";

@@ -4,7 +4,7 @@ import {
   readDecisionNumber,
   readYear,
   verifyPath,
-} from "../../../functions/nominations/number.rules.ts";
+} from "../../../schemas/rules/decision-number.rules.ts";
 
 describe("the number of a decision", () => {
   it.each([

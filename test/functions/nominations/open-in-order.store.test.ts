@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { OpenOnes } from "../../../functions/world.ts";
+import type { OpenOnes } from "../../../functions/ports/nominations.ts";
 import { aWaiting } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
-import { storedWorld, type StoredWorld } from "../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../support/stored-fixture.ts";
 
 let world: StoredWorld;
 const many = 130;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { pastAwardsOf } from "../../../functions/nominations/past-awards.ts";
-import { awardHistory } from "../../../functions/nominations/past-awards.rules.ts";
+import { awardHistory } from "../../../schemas/rules/award-history.rules.ts";
 import { eligibility } from "../../../functions/nominations/start/eligibility.rules.ts";
 import {
   pastAwardLines,
   revokedLines,
 } from "../../../functions/nominations/start/new-nomination.rules.ts";
-import { obstacleSentence } from "../../../functions/nominations/start/start.words.ts";
+import { obstacleSentence } from "../../../functions/nominations/start/start.messages.ts";
 import { closingTime } from "../../../functions/votes/open/session-form.rules.ts";
 import { registryInMemory } from "../../support/registry-in-memory.ts";
 

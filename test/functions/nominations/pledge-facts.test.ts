@@ -7,7 +7,7 @@ import { reachedTargets } from "../../../functions/campaigns/targets.rules.ts";
 import { visitBy } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { signedIn } from "../../support/invented.ts";
-import { storedWorld, type StoredWorld } from "../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../support/stored-fixture.ts";
 import { aCampaign } from "../campaigns/a-campaign.ts";
 import { criteria, giveScale } from "./scores/a-scale.ts";
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../functions/adapters/work-table.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { product } from "../../../infra/local/product.ts";
 import { MailRecord, type Mail } from "../../../schemas/mail.ts";
-import { deskWorld } from "../../support/desk-world.ts";
+import { deskWorld } from "../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
-import type { Reply } from "../../../functions/frame/reply.ts";
+import type { Reply } from "../../../functions/platform/reply.ts";
 import { isFrozen } from "../../../functions/nominations/freeze.rules.ts";
 import { showNomination } from "../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
@@ -12,7 +12,7 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { aVisit, reviewVisit, visitBy } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { deskWorld } from "../../support/desk-world.ts";
+import { deskWorld } from "../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../support/invented.ts";
 import { pageOf } from "../../support/page-reader.ts";
 

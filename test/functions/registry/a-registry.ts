@@ -1,10 +1,10 @@
 import { answerProposal } from "../../../functions/registry/agree/answer-proposal.ts";
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
-import type { Viewer } from "../../../functions/frame/pure/frame.ts";
+import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import { seatVisit, visitBy } from "../../support/a-request.ts";
-import type { storedWorld } from "../../support/stored-world.ts";
+import type { storedWorld } from "../../support/stored-fixture.ts";
 
 /** Deciding seats of the national alliance, changed as people change them: by a form and mailed links. */
 export const changing = (world: Awaited<ReturnType<typeof storedWorld>>) => {

@@ -7,8 +7,8 @@ import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import { visitBy } from "../../support/a-request.ts";
 import { invented, signedIn } from "../../support/invented.ts";
-import { storedWorld } from "../../support/stored-world.ts";
-import { voteWorld } from "../votes/vote-world.ts";
+import { storedWorld } from "../../support/stored-fixture.ts";
+import { voteWorld } from "../votes/vote-fixture.ts";
 import { changing } from "./a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

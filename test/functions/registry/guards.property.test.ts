@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { after, dayOf, inForce } from "../../../functions/frame/pure/dates.ts";
-import { Forbidden } from "../../../functions/frame/pure/errors.ts";
+import { after, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { answerProposal } from "../../../functions/registry/agree/answer-proposal.ts";
-import { decides } from "../../../functions/registry/seat-log.rules.ts";
+import { decides } from "../../../schemas/rules/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import { seatVisit } from "../../support/a-request.ts";
-import { type StoredWorld, storedWorld } from "../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../support/stored-fixture.ts";
 import { registryForms } from "./registry-forms.ts";
 
 // The administrator "admin" acts alone. He reads every mailbox at this domain and approves whatever arrives there.

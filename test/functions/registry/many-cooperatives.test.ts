@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { admitLate } from "../../../functions/campaigns/late/admit-late.ts";
-import { asOneVisit } from "../../../functions/frame/once.ts";
-import type { Reply } from "../../../functions/frame/reply.ts";
+import { asOneVisit } from "../../../functions/platform/once.ts";
+import type { Reply } from "../../../functions/platform/reply.ts";
 import { answerAsKeeper } from "../../../functions/registry/admit/answer-as-keeper.ts";
 import { appointPerson } from "../../../functions/registry/appoint/appoint-person.ts";
 import { keepCluster } from "../../../functions/registry/cluster/keep-cluster.ts";
@@ -21,7 +21,7 @@ import { aVisit, visitBy } from "../../support/a-request.ts";
 import { signedIn } from "../../support/invented.ts";
 import { nearMeter, type Reads } from "../../support/read-meter.ts";
 import { expectChain } from "../../support/reads-at-any-size.ts";
-import { storedWorld } from "../../support/stored-world.ts";
+import { storedWorld } from "../../support/stored-fixture.ts";
 import { listsOf } from "./sheet/a-list.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

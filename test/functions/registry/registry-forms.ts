@@ -6,7 +6,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
 import { visitBy } from "../../support/a-request.ts";
-import type { StoredWorld } from "../../support/stored-world.ts";
+import type { StoredWorld } from "../../support/stored-fixture.ts";
 import { changing } from "./a-registry.ts";
 
 type Details = Pick<Person, "email" | "name">;

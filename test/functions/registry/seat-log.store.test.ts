@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { keys } from "../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../functions/adapters/work-table.ts";
-import { brokenAt } from "../../../functions/frame/pure/audit-chain.ts";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
+import { brokenAt } from "../../../schemas/values/audit-chain.ts";
 import { showSeatLog } from "../../../functions/registry/log/show-seat-log.ts";
-import { seatsInLog } from "../../../functions/registry/seat-log.rules.ts";
+import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
 import { product } from "../../../infra/local/product.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import { visitBy } from "../../support/a-request.ts";
 import { invented, signedIn } from "../../support/invented.ts";
-import { storedWorld } from "../../support/stored-world.ts";
+import { storedWorld } from "../../support/stored-fixture.ts";
 import { changing } from "./a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

@@ -1,12 +1,12 @@
-import { digest } from "../../../functions/adapters/keys.ts";
-import { entryCode } from "../../../functions/adapters/ballots/seal-ballot.ts";
-import { canonical } from "../../../functions/frame/pure/audit-chain.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
+import { entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { canonical } from "../../../schemas/values/audit-chain.ts";
 import { countRound } from "../../../functions/votes/count/count-round.ts";
 import { minutesOf } from "../../../functions/votes/minutes/minutes.rules.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Ballot, Session } from "../../../schemas/session.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
-import { aWorld } from "../../support/a-world.ts";
+import { aWorld } from "../../support/a-fixture.ts";
 
 const { session: counted, ballots, found } = aCountedSession();
 

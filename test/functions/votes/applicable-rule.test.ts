@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/keys.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
 import {
   ruleFor,
   rulesForList,
   sessionRule,
 } from "../../../functions/votes/applicable-rule.rules.ts";
-import { openingDigest } from "../../../functions/votes/count/check-ballots.rules.ts";
+import { openingDigest } from "../../../schemas/rules/session-digests.rules.ts";
 import { Session } from "../../../schemas/session.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { aSession } from "../../support/a-session.ts";

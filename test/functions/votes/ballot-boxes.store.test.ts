@@ -1,8 +1,8 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoBallotBoxes } from "../../../functions/adapters/ballots/dynamo-ballot-boxes.ts";
-import type { BallotBoxes } from "../../../functions/world.ts";
+import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
+import type { BallotBoxes } from "../../../functions/ports/ballots.ts";
 import { anId } from "../../support/a-session.ts";
 import { embeddedStores } from "../../support/embedded-stores.ts";
 

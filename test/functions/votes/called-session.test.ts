@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { linkVisit } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { tally } from "../../../functions/votes/count/tally.rules.ts";
-import { sessionWords } from "../../../functions/votes/follow/sessions.words.ts";
-import { openingWords } from "../../../functions/votes/open/opening.words.ts";
+import { sessionWords } from "../../../functions/votes/follow/sessions.messages.ts";
+import { openingWords } from "../../../functions/votes/open/opening.messages.ts";
 import { whyNotListed } from "../../../functions/votes/open/why-not-listed.rules.ts";
 import { resultSentence } from "../../../functions/votes/results.rules.ts";
 import { sessionRule } from "../../../functions/votes/applicable-rule.rules.ts";

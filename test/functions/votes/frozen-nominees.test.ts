@@ -4,7 +4,7 @@ import { undecidedFrom } from "../../../functions/decisions/draft/undecided-from
 import { announceResult } from "../../../functions/votes/announce/announce-result.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeNow, liftNow } from "../../support/freezing.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const provinces = ["kon-tum", "gia-lai"];

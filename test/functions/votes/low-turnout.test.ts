@@ -10,7 +10,7 @@ import { finalResults, unredactedResults } from "../../../functions/votes/result
 import type { MinutesPaper } from "../../../schemas/papers/paper.ts";
 import { linkVisit } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 const sessionId = anId("s", 1);
 const frame = { language: "vi", path: "/", nonce: "nonce", mock: true } as const;

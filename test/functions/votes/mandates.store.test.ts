@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoBallotBoxes } from "../../../functions/adapters/ballots/dynamo-ballot-boxes.ts";
-import { dynamoSeating } from "../../../functions/adapters/ballots/dynamo-seating.ts";
+import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
+import { dynamoSeating } from "../../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
-import type { BallotBoxes, Seating } from "../../../functions/world.ts";
+import type { BallotBoxes, Seating } from "../../../functions/ports/ballots.ts";
 import type { CastFor, Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { anId } from "../../support/a-session.ts";
 import { embeddedStores } from "../../support/embedded-stores.ts";

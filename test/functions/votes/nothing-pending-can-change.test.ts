@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { tally } from "../../../functions/votes/count/tally.rules.ts";
 import { nothingPendingCanChange } from "../../../functions/votes/pending-ballots.ts";
-import { votersOf } from "../../../functions/votes/rounds.rules.ts";
+import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
 import type { Choice, Session, Voter } from "../../../schemas/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 

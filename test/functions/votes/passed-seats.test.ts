@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "../../../functions/audit/verify-nominations.ts";
 import { answerProposal } from "../../../functions/registry/agree/answer-proposal.ts";
-import { dayOf } from "../../../functions/frame/pure/dates.ts";
+import { dayOf } from "../../../schemas/values/dates.ts";
 import { followPassing, passSeat } from "../../../functions/registry/pass-seat.ts";
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
 import { nameDeputyRoute } from "../../../functions/votes/deputy/name-deputy.ts";
@@ -14,7 +14,7 @@ import type { Answer } from "../../../schemas/session.ts";
 import { linkVisit, seatVisit, visitBy } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { signedIn } from "../../support/invented.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const sessionId = anId("s", 1);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recusedFrom } from "../../../functions/votes/seats.rules.ts";
+import { recusedFrom } from "../../../schemas/rules/current-voters.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { aCandidate, anId } from "../../support/a-session.ts";
 

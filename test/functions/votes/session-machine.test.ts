@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { anId } from "../../support/a-session.ts";
 import { sessionMachine } from "./session-machine.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 let world: Awaited<ReturnType<typeof voteWorld>>;

@@ -9,7 +9,7 @@ import {
 import { machines } from "../../../workflows/definitions.ts";
 import { anId } from "../../support/a-session.ts";
 import { runWorkflow } from "../../support/run-workflow.ts";
-import type { voteWorld } from "./vote-world.ts";
+import type { voteWorld } from "./vote-fixture.ts";
 
 type World = Awaited<ReturnType<typeof voteWorld>>;
 

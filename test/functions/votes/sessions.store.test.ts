@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoSessions } from "../../../functions/adapters/dynamo-sessions.ts";
-import { dynamoWorkTable } from "../../../functions/adapters/work-table.ts";
-import { StaleWrite } from "../../../functions/frame/pure/errors.ts";
-import type { Sessions } from "../../../functions/world.ts";
+import { dynamoSessions } from "../../../functions/adapters/dynamodb/dynamo-sessions.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
+import { StaleWrite } from "../../../functions/platform/pure/errors.ts";
+import type { Sessions } from "../../../functions/ports/sessions.ts";
 import type { CandidateResult, Session } from "../../../schemas/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 import { embeddedStores } from "../../support/embedded-stores.ts";

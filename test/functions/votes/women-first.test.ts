@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { TypedReport } from "../../../schemas/typed-report.ts";
 import { anId } from "../../support/a-session.ts";
-import { agreeTo, voteWorld } from "./vote-world.ts";
+import { agreeTo, voteWorld } from "./vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 

@@ -1,4 +1,4 @@
-import { ballotId } from "../../../functions/adapters/ballots/seal-ballot.ts";
+import { ballotId } from "../../../functions/adapters/crypto/seal-ballot.ts";
 import { linkMailedTo } from "../../../infra/local/demo/mailbox.ts";
 import { readDossier } from "../../../infra/local/demo/papers.ts";
 import { type Form, signedIn, until, visitor } from "../../../infra/local/demo/visitor.ts";

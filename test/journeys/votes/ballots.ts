@@ -1,4 +1,4 @@
-import { ballotId, entryCode } from "../../../functions/adapters/ballots/seal-ballot.ts";
+import { ballotId, entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
 import { mailsTo, linkMailedTo } from "../../../infra/local/demo/mailbox.ts";
 import {
   visitor,

@@ -1,7 +1,7 @@
 import { Document } from "mupdf";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../functions/adapters/inspection/inspect-file.ts";
-import { cleanFileName } from "../../../functions/frame/pure/file-name.ts";
+import { cleanFileName } from "../../../functions/platform/pure/file-name.ts";
 import { readNominees } from "../../../infra/local/demo/nominees.ts";
 import { readDossier } from "../../../infra/local/demo/papers.ts";
 import { awards } from "../../../schemas/catalogue/awards.ts";

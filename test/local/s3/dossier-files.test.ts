@@ -1,10 +1,10 @@
 import { ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/keys.ts";
-import { s3DossierFiles } from "../../../functions/adapters/s3-dossier-files.ts";
+import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
+import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
-import { Altered } from "../../../functions/frame/pure/errors.ts";
-import type { UploadForm } from "../../../functions/world.ts";
+import { Altered } from "../../../functions/platform/pure/errors.ts";
+import type { UploadForm } from "../../../functions/ports/files.ts";
 import { type AcceptedFile, largestFile } from "../../../schemas/dossier.ts";
 import { anId } from "../../support/a-session.ts";
 import { submit } from "./a-form.ts";

@@ -1,11 +1,11 @@
 import { deflateSync } from "node:zlib";
 import { beforeAll, describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { drawDecision } from "../../../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { mediaTypes } from "../../../../schemas/inspection.ts";
-import { keyInMemory } from "../paper/key-in-memory.ts";
-import { flagDecision } from "../paper/sample-papers.ts";
+import { keyInMemory } from "../pdf/key-in-memory.ts";
+import { flagDecision } from "../pdf/sample-papers.ts";
 import { type Bodies, makePdf, stream } from "./make-pdf.ts";
 
 const inspect = (bytes: Uint8Array) => inspectFile({ bytes, declaredType: mediaTypes.pdf });

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PDFDocument, PDFName } from "pdf-lib";
 import { beforeAll, describe, expect, it } from "vitest";
-import { drawDecision } from "../../../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { checkSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { anAuthority } from "../../../support/an-authority.ts";
 import { signerOver } from "../../../support/signer-over.ts";
-import { flagDecision } from "../paper/sample-papers.ts";
+import { flagDecision } from "../pdf/sample-papers.ts";
 
 const { own, middle } = anAuthority();
 const signing = {

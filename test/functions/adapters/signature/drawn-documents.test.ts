@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { drawDecision } from "../../../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { checkSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
-import { keyInMemory } from "../paper/key-in-memory.ts";
-import { flagDecision, medalDecision } from "../paper/sample-papers.ts";
+import { keyInMemory } from "../pdf/key-in-memory.ts";
+import { flagDecision, medalDecision } from "../pdf/sample-papers.ts";
 
 const signing = {
   signer: keyInMemory(),

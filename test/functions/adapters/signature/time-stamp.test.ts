@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { drawDecision } from "../../../../functions/adapters/paper/draw-decision.ts";
+import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { checkSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { timeAuthority } from "../../../../functions/adapters/signature/time-authority.ts";
@@ -14,7 +14,7 @@ import {
   type Responder,
 } from "../../../support/a-time-authority.ts";
 import { signerOver } from "../../../support/signer-over.ts";
-import { flagDecision } from "../paper/sample-papers.ts";
+import { flagDecision } from "../pdf/sample-papers.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 const certificates = timeCertificates();

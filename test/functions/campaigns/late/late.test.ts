@@ -8,7 +8,7 @@ import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { aCampaign, registering } from "../a-campaign.ts";
 
 let world: StoredWorld;

@@ -5,7 +5,7 @@ import { showRegistry } from "../../../../functions/registry/show/show-registry.
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 
 let world: StoredWorld;
 beforeEach(async () => {

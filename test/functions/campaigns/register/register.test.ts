@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/read-table.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadRegistered } from "../../../../functions/campaigns/registered/download-registered.ts";
 import { showRegistered } from "../../../../functions/campaigns/registered/show-registered.ts";
 import { readRegistration } from "../../../../functions/campaigns/register/register.rules.ts";
@@ -9,7 +9,7 @@ import { listNominations } from "../../../../functions/nominations/list/list-nom
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { aCampaign, registering } from "../a-campaign.ts";
 
 let world: StoredWorld;

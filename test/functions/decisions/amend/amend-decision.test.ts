@@ -11,12 +11,12 @@ import { issueDecision } from "../../../../functions/decisions/issue/issue-decis
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { decisionNumber } from "../../../../functions/nominations/number.rules.ts";
+import { decisionNumber } from "../../../../schemas/rules/decision-number.rules.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { anApproval, decisionWorld } from "../decision-world.ts";
+import { anApproval, decisionWorld } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";
 let world: Awaited<ReturnType<typeof decisionWorld>>;

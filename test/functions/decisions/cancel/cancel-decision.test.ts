@@ -1,4 +1,4 @@
-import type { Run } from "../../../../functions/world.ts";
+import type { Run } from "../../../../functions/ports/workflows.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { gatherDecision } from "../../../../functions/decisions/draft/draft-decision.ts";
@@ -16,7 +16,7 @@ import { healDecisions } from "../../../../functions/desk/sweep/heal.ts";
 import { aViewer, aVisit, visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { anApproval, decisionWorld } from "../decision-world.ts";
+import { anApproval, decisionWorld } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";
 const byDesk = { at, why: "by-desk", reason: "Nhầm đợt", by: { kind: "system" } } as const;

@@ -1,15 +1,15 @@
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { drawCertificates } from "../../../../functions/adapters/paper/draw-certificates.ts";
+import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certificates.ts";
 import { printCertificates } from "../../../../functions/decisions/certificates/print-certificates.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
-import type { Viewer } from "../../../../functions/frame/pure/frame.ts";
-import type { Reply } from "../../../../functions/frame/reply.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aVisit } from "../../../support/a-request.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 const officer: Viewer = {
   person: { id: "hoa", name: "Hoa", email: "hoa@quyanh.example" },

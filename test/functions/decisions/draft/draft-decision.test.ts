@@ -8,12 +8,12 @@ import { listDecisions } from "../../../../functions/decisions/draft/list-decisi
 import { undecidedFrom } from "../../../../functions/decisions/draft/undecided-from.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
-import type { Viewer } from "../../../../functions/frame/pure/frame.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { aViewer, aVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 describe("drawing up a decision at the desk", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

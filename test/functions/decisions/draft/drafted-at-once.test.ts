@@ -4,9 +4,9 @@ import { draftDecisions } from "../../../../functions/decisions/draft/draft-deci
 import { anId } from "../../../support/a-session.ts";
 import { atOnce } from "../../../support/at-once.ts";
 import { freezeNow } from "../../../support/freezing.ts";
-import type { StoredWorld } from "../../../support/stored-world.ts";
-import { agreeTo, voteWorld } from "../../votes/vote-world.ts";
-import { decisionWorld } from "../decision-world.ts";
+import type { StoredWorld } from "../../../support/stored-fixture.ts";
+import { agreeTo, voteWorld } from "../../votes/vote-fixture.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 const ways = 12;
 const all = (value: unknown) => Array.from({ length: ways }, () => value);

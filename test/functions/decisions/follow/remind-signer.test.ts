@@ -3,7 +3,7 @@ import { remindSigner } from "../../../../functions/decisions/follow/remind-sign
 import { showDecision } from "../../../../functions/decisions/follow/show-decision.ts";
 import { aViewer, visitBy } from "../../../support/a-request.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 beforeAll(async () => {

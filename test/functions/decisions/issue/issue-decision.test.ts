@@ -3,7 +3,7 @@ import { issueDecision } from "../../../../functions/decisions/issue/issue-decis
 import { digestChains } from "../../../../functions/decisions/listed-nominations.ts";
 import { folderOf } from "../../../../functions/decisions/signed-file.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 describe("issuing a decision", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

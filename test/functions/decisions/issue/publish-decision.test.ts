@@ -2,9 +2,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { resumeAnswered } from "../../../../functions/nominations/answer-stage.ts";
-import { decisionNumber } from "../../../../functions/nominations/number.rules.ts";
+import { decisionNumber } from "../../../../schemas/rules/decision-number.rules.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 describe("publishing a decision", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { describe, expect, it } from "vitest";
 import { showAwards } from "../../../../functions/decisions/passport/show-awards.ts";
-import { codeOf } from "../../../../functions/adapters/paper/code-of.ts";
+import { codeOf } from "../../../../functions/adapters/pdf/code-of.ts";
 import { aVisit } from "../../../support/a-request.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 

@@ -7,7 +7,7 @@ import type { Nomination } from "../../../../schemas/nomination.ts";
 import { aVisit, visitBy } from "../../../support/a-request.ts";
 import { freezeNow } from "../../../support/freezing.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 beforeAll(async () => {

@@ -4,7 +4,7 @@ import { requestSignature } from "../../../../functions/decisions/sign/request-s
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { aVisit } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
-import { followLink } from "../../../../functions/frame/links/follow-link.ts";
+import { followLink } from "../../../../functions/auth/follow-link.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 describe("asking for a signature", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

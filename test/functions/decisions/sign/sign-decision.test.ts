@@ -6,7 +6,7 @@ import { showDraft } from "../../../../functions/decisions/sign/show-draft.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 type Fields = Record<string, string> | [string, string][];
 

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { toSign } from "../../../../functions/decisions/to-sign/to-sign.ts";
-import { followLink } from "../../../../functions/frame/links/follow-link.ts";
-import type { Viewer } from "../../../../functions/frame/pure/frame.ts";
+import { followLink } from "../../../../functions/auth/follow-link.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, visitBy } from "../../../support/a-request.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 let chairman: Viewer;

@@ -4,11 +4,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { compareFile } from "../../../../functions/decisions/verify/compare-file.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
-import type { Reply } from "../../../../functions/frame/reply.ts";
-import { largestUpload, uploadedFile } from "../../../../functions/frame/request.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
+import { largestUpload, uploadedFile } from "../../../../functions/platform/request.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aVisit } from "../../../support/a-request.ts";
-import { decisionWorld } from "../decision-world.ts";
+import { decisionWorld } from "../decision-fixture.ts";
 
 let world: Awaited<ReturnType<typeof decisionWorld>>;
 let first: Decision;

@@ -1,14 +1,14 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { asOneVisit } from "../../../../functions/frame/once.ts";
+import { asOneVisit } from "../../../../functions/platform/once.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { storeMany } from "../../../support/many-records.ts";
 

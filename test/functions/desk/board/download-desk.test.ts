@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/read-table.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadDesk } from "../../../../functions/desk/board/download-desk.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { aViewer, visitBy } from "../../../support/a-request.ts";
-import { decisionWorld } from "../../decisions/decision-world.ts";
+import { decisionWorld } from "../../decisions/decision-fixture.ts";
 
 describe("the desk’s list as a spreadsheet", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

@@ -4,7 +4,7 @@ import { requestSignature } from "../../../../functions/decisions/sign/request-s
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { visitBy } from "../../../support/a-request.ts";
-import { decisionWorld } from "../../decisions/decision-world.ts";
+import { decisionWorld } from "../../decisions/decision-fixture.ts";
 
 describe("a mail about a decision that came back", () => {
   let world: Awaited<ReturnType<typeof decisionWorld>>;

@@ -7,7 +7,7 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";
 import { aViewer, reviewVisit, visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

@@ -5,7 +5,7 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented } from "../../../support/invented.ts";
 
 const shipped = RegistryFile.parse(

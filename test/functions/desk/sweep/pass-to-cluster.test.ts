@@ -5,7 +5,7 @@ import { showNomination } from "../../../../functions/nominations/follow/show-no
 import { waitingNominations } from "../../../../functions/votes/session-nominations.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

@@ -3,7 +3,7 @@ import { stillWanted } from "../../../../functions/desk/sweep/still-wanted.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

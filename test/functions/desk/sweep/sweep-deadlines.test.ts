@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { after } from "../../../../functions/frame/pure/dates.ts";
+import { after } from "../../../../schemas/values/dates.ts";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import type { Run } from "../../../../functions/world.ts";
+import type { Run } from "../../../../functions/ports/workflows.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 

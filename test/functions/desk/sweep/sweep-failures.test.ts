@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { StaleWrite, Unavailable } from "../../../../functions/frame/pure/errors.ts";
+import { StaleWrite, Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { captureLog, type LogLine } from "../../../support/captured-log.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 let lines: readonly LogLine[];

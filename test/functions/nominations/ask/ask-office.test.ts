@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
-import { dynamoMailRecords } from "../../../../functions/adapters/mail/dynamo-mail-records.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
+import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/dynamo-mail-records.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { stillWanted } from "../../../../functions/desk/sweep/still-wanted.ts";
 import { answerForOffice } from "../../../../functions/nominations/ask/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
@@ -11,7 +11,7 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { product } from "../../../../infra/local/product.ts";
 import { reviewVisit, visitBy, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
 

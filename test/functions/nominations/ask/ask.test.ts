@@ -7,7 +7,7 @@ import { showNomination } from "../../../../functions/nominations/follow/show-no
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewVisit, visitBy, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
 

@@ -1,11 +1,11 @@
-import { readTable } from "../../../../functions/adapters/read-table.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
-import { peopleSheet } from "../../../../functions/nominations/by-sheet/by-sheet.words.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
+import { peopleSheet } from "../../../../functions/nominations/by-sheet/by-sheet.messages.ts";
 import { nominatePeople } from "../../../../functions/nominations/by-sheet/nominate-people.ts";
 import { peopleColumns } from "../../../../functions/nominations/by-sheet/people-sheet.rules.ts";
 import { nominationOf } from "../../../../functions/nominations/by-sheet/people-list.rules.ts";
 import { takePeople } from "../../../../functions/nominations/by-sheet/take-people.ts";
-import type { World } from "../../../../functions/world.ts";
+import type { World } from "../../../../functions/ports/deps.ts";
 import type { NominationDetails } from "../../../../schemas/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { visitBy } from "../../../support/a-request.ts";

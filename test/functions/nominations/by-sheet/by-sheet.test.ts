@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/read-table.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { describeNomination } from "../../../../functions/nominations/describe/describe-nomination.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
@@ -8,7 +8,7 @@ import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListsOf } from "./a-people-sheet.ts";
 
 let world: StoredWorld;

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { asOneVisit } from "../../../../functions/frame/once.ts";
+import { asOneVisit } from "../../../../functions/platform/once.ts";
 import { awardOf } from "../../../../schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { nearMeter } from "../../../support/read-meter.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListsOf } from "./a-people-sheet.ts";
 
 const meter = nearMeter();

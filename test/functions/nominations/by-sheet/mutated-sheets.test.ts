@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { strToU8, unzipSync, zipSync } from "fflate";
 import { parse } from "node-html-parser";
 import { beforeAll, expect, it } from "vitest";
-import { peopleSheet } from "../../../../functions/nominations/by-sheet/by-sheet.words.ts";
+import { peopleSheet } from "../../../../functions/nominations/by-sheet/by-sheet.messages.ts";
 import { peopleColumns } from "../../../../functions/nominations/by-sheet/people-sheet.rules.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { officerWorld } from "../../../support/officer-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { officerWorld } from "../../../support/officer-fixture.ts";
 import { aPerson, peopleListsOf, type PersonRow, writtenSheet } from "./a-people-sheet.ts";
 
 /** More by hand: `SHEETS=10000`. */

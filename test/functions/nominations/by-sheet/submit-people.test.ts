@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { collectListFiles } from "../../../../functions/nominations/papers/collect-list-files.ts";
-import { checkFile } from "../../../../functions/uploads/check-file.ts";
+import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import type { Slot } from "../../../../schemas/catalogue/slots.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { officerWorld } from "../../../support/officer-world.ts";
+import { officerWorld } from "../../../support/officer-fixture.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListsOf } from "./a-people-sheet.ts";
 
 let world: StoredWorld;

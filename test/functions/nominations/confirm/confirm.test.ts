@@ -10,7 +10,7 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anAcceptedFile, flagPapers } from "../../../support/a-nomination.ts";
 import { visitBy, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

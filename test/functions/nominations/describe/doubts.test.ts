@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { doubtSentence } from "../../../../functions/nominations/describe/describe.words.ts";
+import { doubtSentence } from "../../../../functions/nominations/describe/describe.messages.ts";
 import { doubtsIn } from "../../../../functions/nominations/describe/doubts.rules.ts";
 
 const doubtsOf = (achievements: string) =>

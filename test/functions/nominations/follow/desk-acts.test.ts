@@ -9,7 +9,7 @@ import { showNomination } from "../../../../functions/nominations/follow/show-no
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { aViewer, reviewVisit, visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { drawLetter } from "../../../../functions/adapters/paper/draw-letter.ts";
-import type { Viewer } from "../../../../functions/frame/pure/frame.ts";
+import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { printReturnNotice } from "../../../../functions/nominations/letter/print-return-notice.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { visitBy } from "../../../support/a-request.ts";

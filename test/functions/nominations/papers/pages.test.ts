@@ -7,14 +7,14 @@ import {
   dossierHash,
   submission,
 } from "../../../../functions/nominations/submit/submission.rules.ts";
-import { checkFile } from "../../../../functions/uploads/check-file.ts";
+import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { digest } from "../../../../functions/adapters/keys.ts";
-import { canonical } from "../../../../functions/frame/pure/audit-chain.ts";
+import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { canonical } from "../../../../schemas/values/audit-chain.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
-import { filesOnPaper, officerWorld } from "../../../support/officer-world.ts";
+import { filesOnPaper, officerWorld } from "../../../support/officer-fixture.ts";
 import { makePng } from "../../adapters/inspection/make-pictures.ts";
 
 type Upload = {

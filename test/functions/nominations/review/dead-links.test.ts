@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerStage } from "../../../../functions/nominations/answer-stage.ts";
 import { openReviewedFile } from "../../../../functions/nominations/review/open-reviewed-file.ts";
 import { tellNow } from "../../../../functions/nominations/tell-today.ts";
@@ -8,8 +8,8 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { showWaiting } from "../../../../functions/nominations/waiting/show-waiting.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 let number = 0;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerLinkedReview } from "../../../../functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "../../../../functions/nominations/review/redirect-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
@@ -9,7 +9,7 @@ import { placeOfReview } from "../../../../functions/nominations/waiting/waiting
 import { linkPlace } from "../../../../schemas/mail.ts";
 import { reviewVisit, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 beforeEach(async () => {

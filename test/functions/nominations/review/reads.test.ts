@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { asOneVisit } from "../../../../functions/frame/once.ts";
+import { asOneVisit } from "../../../../functions/platform/once.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewList } from "../../../../functions/nominations/review/review-list.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { showWaiting } from "../../../../functions/nominations/waiting/show-waiting.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { nearMeter } from "../../../support/read-meter.ts";
 import { expectChain } from "../../../support/reads-at-any-size.ts";
 import { peopleListsOf } from "../by-sheet/a-people-sheet.ts";

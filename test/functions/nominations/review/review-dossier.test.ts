@@ -4,7 +4,7 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { escalateWait } from "../../../../functions/nominations/stages/wait.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 let number = 0;

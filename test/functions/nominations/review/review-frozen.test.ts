@@ -9,7 +9,7 @@ import type { PersonRole } from "../../../../schemas/registry.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { freezeNow, secretNote } from "../../../support/freezing.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

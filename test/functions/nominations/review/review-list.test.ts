@@ -7,9 +7,9 @@ import { closeNomination } from "../../../../functions/nominations/stages/close-
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
-import { officerWorld } from "../../../support/officer-world.ts";
+import { officerWorld } from "../../../support/officer-fixture.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-world.ts";
+import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
 import { peopleListsOf } from "../by-sheet/a-people-sheet.ts";
 
 const people = 30;

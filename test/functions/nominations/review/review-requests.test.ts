@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { asOneVisit } from "../../../../functions/frame/once.ts";
+import { asOneVisit } from "../../../../functions/platform/once.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { anId } from "../../../support/a-session.ts";
 import { reviewVisit } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { nearMeter } from "../../../support/read-meter.ts";
 
 // Answers concurrent reads together, so that batching does not depend on the machine's timing.

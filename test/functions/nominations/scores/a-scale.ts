@@ -1,4 +1,4 @@
-import type { World } from "../../../../functions/world.ts";
+import type { World } from "../../../../functions/ports/deps.ts";
 import type { Criterion } from "../../../../schemas/scale.ts";
 
 const criterion = (id: string, name: string, most: number): Criterion => ({

@@ -9,8 +9,8 @@ import { openStage } from "../../../../functions/nominations/stages/open-stage.t
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { reviewVisit, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { criteria } from "./a-scale.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

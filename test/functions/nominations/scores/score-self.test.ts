@@ -5,7 +5,7 @@ import { submitDossier } from "../../../../functions/nominations/submit-dossier.
 import { anAcceptedFile, aDraft, flagPapers } from "../../../support/a-nomination.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 import { giveScale } from "./a-scale.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

@@ -7,7 +7,7 @@ import { openStage } from "../../../../functions/nominations/stages/open-stage.t
 import type { StageOutcome } from "../../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
 
 let desk: Awaited<ReturnType<typeof deskWorld>>;

@@ -6,7 +6,7 @@ import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: StoredWorld;
 beforeAll(async () => {

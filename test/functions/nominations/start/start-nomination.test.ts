@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
 import { pageOf } from "../../../support/page-reader.ts";

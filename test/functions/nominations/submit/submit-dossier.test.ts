@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../../functions/adapters/keys.ts";
+import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { withdrawDossier } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
 import { dossierHash } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { submitDossier } from "../../../../functions/nominations/submit-dossier.ts";
@@ -7,7 +7,7 @@ import type { Nomination } from "../../../../schemas/nomination.ts";
 import { aDraft, flagPapers } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { officerWorld } from "../../../support/officer-world.ts";
+import { officerWorld } from "../../../support/officer-fixture.ts";
 
 const id = anId("n", 1);
 const seat = signedIn("hoa").seats[0]!;

@@ -5,7 +5,7 @@ import { escalateStage } from "../../../../functions/nominations/stages/escalate
 import { showWaiting } from "../../../../functions/nominations/waiting/show-waiting.ts";
 import { reviewVisit, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { freezeNow } from "../../../support/freezing.ts";
 import { pageOf } from "../../../support/page-reader.ts";
 

@@ -1,17 +1,17 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
-import { Unavailable } from "../../../../functions/frame/pure/errors.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
-import type { World } from "../../../../functions/world.ts";
+import type { World } from "../../../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { type Mail, MailRecord } from "../../../../schemas/mail.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 import { changing } from "../a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

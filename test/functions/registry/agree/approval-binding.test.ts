@@ -4,11 +4,11 @@ import { writeCorrection } from "../../../../functions/registry/correct-record.t
 import { passSeat } from "../../../../functions/registry/pass-seat.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { actorIn } from "../../../../functions/frame/pure/permissions.ts";
+import { actorIn } from "../../../../functions/platform/pure/permissions.ts";
 import { seatVisit, visitBy } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 import { registryForms } from "../registry-forms.ts";
 
 let world: StoredWorld;

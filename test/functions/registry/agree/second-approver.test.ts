@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { signedIn } from "../../../support/invented.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 import { registryForms } from "../registry-forms.ts";
 
 let world: StoredWorld;

@@ -2,14 +2,14 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { appointPerson } from "../../../../functions/registry/appoint/appoint-person.ts";
 import { verifySeats } from "../../../../functions/audit/verify-seats.ts";
-import { Forbidden } from "../../../../functions/frame/pure/errors.ts";
+import { Forbidden } from "../../../../functions/platform/pure/errors.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { reviewVisit, visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 import { changing } from "../a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keepCluster } from "../../../../functions/registry/cluster/keep-cluster.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { digest } from "../../../../functions/adapters/keys.ts";
+import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkSeats } from "../../../../functions/audit/check-seats.rules.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { answerProposal } from "../../../../functions/registry/agree/answer-proposal.ts";
@@ -7,7 +7,7 @@ import { correctPerson } from "../../../../functions/registry/correct/correct-pe
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { reviewVisit, seatVisit, visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

@@ -3,12 +3,12 @@ import { answerProposal } from "../../../../functions/registry/agree/answer-prop
 import { endRole } from "../../../../functions/registry/end-role/end-role.ts";
 import { lackingAfter } from "../../../../functions/registry/end-role/end-role.rules.ts";
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
-import { seatsInLog } from "../../../../functions/registry/seat-log.rules.ts";
+import { seatsInLog } from "../../../../schemas/rules/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { seatVisit, visitBy } from "../../../support/a-request.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 import { changing } from "../a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { answerProposal } from "../../../../functions/registry/agree/answer-proposal.ts";
 import { proposeChange } from "../../../../functions/registry/propose-change.ts";
 import { seatVisit } from "../../../support/a-request.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 import { registryForms } from "../registry-forms.ts";
 
 let world: StoredWorld;

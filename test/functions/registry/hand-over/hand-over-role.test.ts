@@ -6,7 +6,7 @@ import { showRegistry } from "../../../../functions/registry/show/show-registry.
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { reviewVisit, visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { changing } from "../a-registry.ts";
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import type { Reply } from "../../../../functions/frame/reply.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
 import { beginNomination } from "../../../../functions/nominations/start/begin-nomination.ts";
 import { hindrances } from "../../../../functions/nominations/submit-dossier.ts";
 import { answerAsKeeper } from "../../../../functions/registry/admit/answer-as-keeper.ts";
@@ -8,12 +8,12 @@ import { answerByLink } from "../../../../functions/registry/admit/answer-by-lin
 import { askToJoin } from "../../../../functions/registry/join/ask-to-join.ts";
 import { proveAddress } from "../../../../functions/registry/join/prove-address.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
-import { askForCode } from "../../../../functions/registry/sign-in/ask-for-code.ts";
-import { enterCode } from "../../../../functions/registry/sign-in/enter-code.ts";
+import { askForCode } from "../../../../functions/auth/sign-in/ask-for-code.ts";
+import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aVisit, visitBy, visitByLink } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

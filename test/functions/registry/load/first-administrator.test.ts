@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadRegistry } from "../../../../functions/registry/load/load-registry.ts";
-import { enterCode } from "../../../../functions/registry/sign-in/enter-code.ts";
+import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aVisit } from "../../../support/a-request.ts";
 import { invented } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 const nobody = RegistryFile.parse({ organisations: invented.organisations });

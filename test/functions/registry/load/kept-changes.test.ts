@@ -5,7 +5,7 @@ import { keepOrganisation } from "../../../../functions/registry/organisations/k
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: StoredWorld;
 const seat = { role: "reviewer", organisationId: "lm-kon-tum" } as const;

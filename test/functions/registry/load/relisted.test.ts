@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { keyOfRole } from "../../../../functions/adapters/registry/registry-writes.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { keyOfRole } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 beforeEach(async () => {

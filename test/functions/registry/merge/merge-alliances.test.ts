@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
 import { undoMerger } from "../../../../functions/registry/merge/undo-merger.ts";
-import { inForce } from "../../../../functions/frame/pure/dates.ts";
+import { inForce } from "../../../../schemas/values/dates.ts";
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
 import { changing } from "../a-registry.ts";
 

@@ -1,15 +1,15 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
-import { asOneVisit } from "../../../../functions/frame/once.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { asOneVisit } from "../../../../functions/platform/once.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { nearMeter } from "../../../support/read-meter.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 const meter = nearMeter();

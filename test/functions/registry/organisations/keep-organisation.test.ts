@@ -3,7 +3,7 @@ import { pastAwardsOf } from "../../../../functions/nominations/past-awards.ts";
 import { keepOrganisation } from "../../../../functions/registry/organisations/keep-organisation.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
 import { visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;

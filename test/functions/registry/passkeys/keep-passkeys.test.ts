@@ -5,7 +5,7 @@ import { keepPasskeys } from "../../../../functions/registry/passkeys/keep-passk
 import { visitBy } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 import { changing } from "../a-registry.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;

@@ -9,7 +9,7 @@ import { visitBy } from "../../../support/a-request.ts";
 import { anId, aSession } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { agreeTo, voteWorld } from "../../votes/vote-world.ts";
+import { agreeTo, voteWorld } from "../../votes/vote-fixture.ts";
 import { changing } from "../a-registry.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;

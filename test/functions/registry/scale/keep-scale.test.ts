@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/read-table.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { keepScale } from "../../../../functions/registry/scale/keep-scale.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 beforeAll(async () => {

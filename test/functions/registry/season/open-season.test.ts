@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openSeason } from "../../../../functions/registry/season/open-season.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { invented, signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 beforeAll(async () => {

@@ -3,7 +3,7 @@ import { setSeasonDays } from "../../../../functions/registry/season/set-season-
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld } from "../../../support/stored-world.ts";
+import { storedWorld } from "../../../support/stored-fixture.ts";
 
 let world: Awaited<ReturnType<typeof storedWorld>>;
 beforeAll(async () => {

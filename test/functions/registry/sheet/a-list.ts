@@ -1,13 +1,13 @@
-import { readTable } from "../../../../functions/adapters/read-table.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import {
   sheetColumns,
   type SheetColumn,
 } from "../../../../functions/registry/sheet/read-sheet.rules.ts";
-import { sheetTexts } from "../../../../functions/registry/sheet/sheet.words.ts";
+import { sheetTexts } from "../../../../functions/registry/sheet/sheet.messages.ts";
 import { takeSheet } from "../../../../functions/registry/sheet/take-sheet.ts";
 import { writeSheet } from "../../../../functions/registry/sheet/write-sheet.ts";
-import type { World } from "../../../../functions/world.ts";
+import type { World } from "../../../../functions/ports/deps.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { signedIn } from "../../../support/invented.ts";
 

@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keepOrganisation } from "../../../../functions/registry/organisations/keep-organisation.ts";
 import { visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 import { signedIn } from "../../../support/invented.ts";
 import { listsOf } from "./a-list.ts";
 

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { fairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { readPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
 import { gatherFairness } from "../../../../functions/reports/fairness/show-report.ts";
-import { placeOfSum } from "../../../../functions/reports/fairness/sums.rules.ts";
+import { placeOfSum } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../../votes/vote-world.ts";
+import { agreeTo, voteWorld } from "../../votes/vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 beforeEach(async () => {

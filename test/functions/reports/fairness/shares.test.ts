@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { awardHistory, standing } from "../../../../functions/nominations/past-awards.rules.ts";
+import { awardHistory, standing } from "../../../../schemas/rules/award-history.rules.ts";
 import { provinces } from "../../../../functions/reports/fairness/provinces.rules.ts";
 import { exceeds, percentOf, shares } from "../../../../functions/reports/fairness/shares.rules.ts";
-import { sumsChanged, sumsOf } from "../../../../functions/reports/fairness/sums.rules.ts";
+import { sumsChanged, sumsOf } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { cooperativeShare } from "../../../../schemas/catalogue/fairness-rules.ts";
 import type { Ending, Nominated } from "../../../../schemas/nomination.ts";
 import { anId } from "../../../support/a-session.ts";

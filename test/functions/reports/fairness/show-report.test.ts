@@ -1,6 +1,6 @@
 import { read, utils } from "@e965/xlsx";
 import { describe, expect, it } from "vitest";
-import { Forbidden } from "../../../../functions/frame/pure/errors.ts";
+import { Forbidden } from "../../../../functions/platform/pure/errors.ts";
 import { fairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { readPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
 import { gatherFairness, showReport } from "../../../../functions/reports/fairness/show-report.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
-import { writeDocument } from "../../../../functions/adapters/write-document.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { writeDocument } from "../../../../functions/adapters/office/write-document.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { showResults } from "../../../../functions/reports/results/show-results.ts";
 import { divisionOf2021 } from "../../../../infra/local/season/clusters.ts";
 import { type Planned, planSeason } from "../../../../infra/local/season/plan-season.ts";
@@ -13,7 +13,7 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { aViewer, visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-world.ts";
+import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
 
 const division = divisionOf2021("2021-04-05");
 const plan = planSeason(grantedFigures[0]!.granted, division);

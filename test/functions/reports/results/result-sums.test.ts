@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { keys } from "../../../../functions/adapters/keys.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/work-table.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { answerStage } from "../../../../functions/nominations/answer-stage.ts";
-import { placeOfGrant } from "../../../../functions/reports/results/result-sums.rules.ts";
+import { placeOfGrant } from "../../../../schemas/rules/result-sums.rules.ts";
 import { gatherResults } from "../../../../functions/reports/results/show-results.ts";
 import { writtenOut } from "../../../../functions/reports/results/written-out.rules.ts";
 import { product } from "../../../../infra/local/product.ts";
 import type { StageOutcome } from "../../../../schemas/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anId } from "../../../support/a-session.ts";
-import { voteWorld } from "../../votes/vote-world.ts";
+import { voteWorld } from "../../votes/vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 beforeEach(async () => {

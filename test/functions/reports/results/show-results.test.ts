@@ -2,11 +2,11 @@ import { read, utils } from "@e965/xlsx";
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { Forbidden, NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { anId } from "../../../support/a-session.ts";
 import { pageOf } from "../../../support/page-reader.ts";
-import type { StoredWorld } from "../../../support/stored-world.ts";
+import type { StoredWorld } from "../../../support/stored-fixture.ts";
 import { asked, grant, grantAll, nominations, paragraphs, worldOf2021 } from "./granted-in.ts";
 
 let world: StoredWorld;

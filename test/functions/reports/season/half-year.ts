@@ -1,7 +1,7 @@
 import { divisionOf2021 } from "../../../../infra/local/season/clusters.ts";
 import { planSeason, type Planned } from "../../../../infra/local/season/plan-season.ts";
-import { dayOf } from "../../../../functions/frame/pure/dates.ts";
-import { isWorkingDay } from "../../../../functions/frame/pure/working-days.ts";
+import { dayOf } from "../../../../schemas/values/dates.ts";
+import { isWorkingDay } from "../../../../schemas/values/working-days.ts";
 import type { Past } from "../../../../functions/reports/season/forecast.rules.ts";
 import { grantedFigures } from "../../../../schemas/catalogue/granted-figures.ts";
 import { stageOf, type StageName } from "../../../../schemas/catalogue/stages.ts";

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { after } from "../../../../functions/frame/pure/dates.ts";
-import { show } from "../../../../functions/frame/reply.ts";
+import { after } from "../../../../schemas/values/dates.ts";
+import { show } from "../../../../functions/platform/reply.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { SeasonPage } from "../../../../functions/reports/season/season.page.tsx";
 import { showSeason } from "../../../../functions/reports/season/show-season.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { aViewer, reviewVisit, visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-world.ts";
+import { deskWorld } from "../../../support/desk-fixture.ts";
 
 let world: Awaited<ReturnType<typeof deskWorld>>;
 

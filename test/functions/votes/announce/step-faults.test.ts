@@ -6,7 +6,7 @@ import { inviteVoters } from "../../../../functions/votes/open/invite-voters.ts"
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 let last = 0;

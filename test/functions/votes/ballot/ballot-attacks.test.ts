@@ -1,12 +1,12 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { canonical } from "../../../../functions/frame/pure/audit-chain.ts";
-import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { canonical } from "../../../../schemas/values/audit-chain.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
 import { product } from "../../../../infra/local/product.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const sessionId = anId("s", 1);

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
-import { nonceFor } from "../../../../functions/frame/visitor.ts";
+import { nonceFor } from "../../../../functions/platform/visitor.ts";
 import { ballotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { stableId } from "../../../../infra/local/demo/visitor.ts";
 import { cooperative, divisionOf2021 } from "../../../../infra/local/season/clusters.ts";

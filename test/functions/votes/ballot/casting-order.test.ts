@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { canonical } from "../../../../functions/frame/pure/audit-chain.ts";
+import { canonical } from "../../../../schemas/values/audit-chain.ts";
 import type { Ballot } from "../../../../schemas/session.ts";
 import { announcedInOrder, asCast } from "../announced-in-order.ts";
 

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { Altered, NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { Altered, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { dossierHash } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { readCandidate } from "../../../../functions/votes/ballot/read-candidate.ts";
 import type { AcceptedFile } from "../../../../schemas/dossier.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { voteWorld } from "../vote-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const id = anId("n", 1);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ruleFor } from "../../../../functions/votes/applicable-rule.rules.ts";
 import { placesLeft } from "../../../../functions/votes/open/places.rules.ts";
 import { finalResults, lastTie } from "../../../../functions/votes/results.rules.ts";
-import { placesOf, poolsOf } from "../../../../functions/votes/rounds.rules.ts";
+import { placesOf, poolsOf } from "../../../../schemas/rules/rounds.rules.ts";
 import { readChairChoice } from "../../../../functions/votes/tie/chair.rules.ts";
 import type { Session } from "../../../../schemas/session.ts";
 import type { VoteRule } from "../../../../schemas/vote-rule.ts";

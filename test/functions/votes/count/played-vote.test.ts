@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { StaleWrite } from "../../../../functions/frame/pure/errors.ts";
+import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { tallySession } from "../../../../functions/votes/count/tally-session.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 let world: Awaited<ReturnType<typeof voteWorld>>;

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { digest } from "../../../../functions/adapters/keys.ts";
-import { drawMinutes } from "../../../../functions/adapters/paper/draw-minutes.ts";
-import { entryCode } from "../../../../functions/adapters/ballots/seal-ballot.ts";
-import { writeWorkbook } from "../../../../functions/adapters/write-workbook.ts";
+import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
+import { entryCode } from "../../../../functions/adapters/crypto/seal-ballot.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { fairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { ReportFairnessPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";
 import { reportWorkbook } from "../../../../functions/reports/fairness/report-workbook.rules.ts";
-import { votesAndScores } from "../../../../functions/reports/fairness/votes-and-scores.rules.ts";
+import { votesAndScores } from "../../../../schemas/rules/votes-and-scores.rules.ts";
 import { SessionPage } from "../../../../functions/votes/follow/session.page.tsx";
 import { ReceiptStandingPage } from "../../../../functions/votes/receipts/receipts.page.tsx";
 import { receiptStanding } from "../../../../functions/votes/receipts/receipts.rules.ts";

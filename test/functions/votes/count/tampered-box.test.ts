@@ -1,16 +1,16 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DeleteCommand, DynamoDBDocumentClient, PutCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { boxKeys } from "../../../../functions/adapters/ballots/ballot-table.ts";
+import { boxKeys } from "../../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { countRound } from "../../../../functions/votes/count/count-round.ts";
 import { minutesOfRound } from "../../../../functions/votes/minutes/minutes-results.rules.ts";
 import type { SealedBallot } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Session } from "../../../../schemas/session.ts";
 import { votedSession } from "../../../bench/voted-session.ts";
-import { aWorld } from "../../../support/a-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
 import { embeddedStores } from "../../../support/embedded-stores.ts";
-import { realStores } from "../../../support/stored-world.ts";
+import { realStores } from "../../../support/stored-fixture.ts";
 import { newNomination } from "../../audit/new-nomination.ts";
 
 const voters = 6;

@@ -6,7 +6,7 @@ import type { MinutesPaper } from "../../../../schemas/papers/paper.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { sessionMachine } from "../session-machine.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 let run: Awaited<ReturnType<typeof sessionMachine>>;

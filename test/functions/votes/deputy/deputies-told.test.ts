@@ -3,7 +3,7 @@ import { nameDeputy } from "../../../../functions/votes/deputy/give-mandate.ts";
 import { remindVoters } from "../../../../functions/votes/run/remind-voters.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const sessionId = anId("s", 1);

@@ -3,7 +3,7 @@ import { recountSession } from "../../../../functions/audit/verify-nominations.t
 import { nameDeputyRoute } from "../../../../functions/votes/deputy/name-deputy.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const id = (number: number) => anId("n", number);

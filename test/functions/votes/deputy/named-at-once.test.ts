@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { nameDeputy } from "../../../../functions/votes/deputy/give-mandate.ts";
 import { sessionRules } from "../../../../schemas/catalogue/session-rules.ts";
 import { anId } from "../../../support/a-session.ts";
-import { voteWorld } from "../vote-world.ts";
+import { voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const members = ["gia-lai", "dak-lak", "dak-nong", "lam-dong"];

@@ -3,14 +3,14 @@ import {
   SessionAnswer,
   showSession as tellSession,
 } from "../../../../functions/api/show-session.ts";
-import { Forbidden, NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { listSessions } from "../../../../functions/votes/follow/list-sessions.ts";
 import { showSession } from "../../../../functions/votes/follow/show-session.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "../../../../functions/votes/open/open-session.ts";
 import type { MinutesPaper } from "../../../../schemas/papers/paper.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 const id = (number: number) => anId("n", number);

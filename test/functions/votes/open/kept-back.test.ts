@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { anId } from "../../../support/a-session.ts";
-import { voteWorld } from "../vote-world.ts";
+import { voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 

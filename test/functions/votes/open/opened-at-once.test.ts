@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { voteWorld } from "../vote-world.ts";
+import { voteWorld } from "../vote-fixture.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;
 beforeAll(async () => {

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { showSession } from "../../../../functions/votes/follow/show-session.ts";
 import { recordReading } from "../../../../functions/votes/opinion/record-reading.ts";
 import type { Answer } from "../../../../schemas/session.ts";
 import { visitBy } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedIn } from "../../../support/invented.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 import { paperDesk } from "./paper-desk.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;

@@ -1,14 +1,14 @@
-import { s3DossierFiles } from "../../../../functions/adapters/s3-dossier-files.ts";
+import { s3DossierFiles } from "../../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../../functions/adapters/system.ts";
-import { checkFile } from "../../../../functions/uploads/check-file.ts";
+import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import { enterOpinionRoute } from "../../../../functions/votes/opinion/enter-opinion.ts";
 import { listOpinions } from "../../../../functions/votes/opinion/list-opinions.ts";
 import { showOwnOpinion } from "../../../../functions/votes/opinion/show-own-opinion.ts";
-import type { DossierFiles } from "../../../../functions/world.ts";
+import type { DossierFiles } from "../../../../functions/ports/files.ts";
 import type { Inspection } from "../../../../schemas/inspection.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import type { voteWorld } from "../vote-world.ts";
+import type { voteWorld } from "../vote-fixture.ts";
 
 const session = anId("s", 1);
 

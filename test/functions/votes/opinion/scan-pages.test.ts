@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 import { paperDesk } from "./paper-desk.ts";
 
 let world: Awaited<ReturnType<typeof voteWorld>>;

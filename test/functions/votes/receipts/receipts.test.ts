@@ -3,8 +3,8 @@ import { checkReceipt } from "../../../../functions/votes/receipts/check-receipt
 import type { Session } from "../../../../schemas/session.ts";
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-world.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { aWorld } from "../../../support/a-fixture.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const sessionId = anId("s", 1);

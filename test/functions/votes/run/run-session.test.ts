@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { Run } from "../../../../functions/world.ts";
+import type { Run } from "../../../../functions/ports/workflows.ts";
 import { healSessions } from "../../../../functions/desk/sweep/heal.ts";
-import { Forbidden, NotFound } from "../../../../functions/frame/pure/errors.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { cancelSessionRoute } from "../../../../functions/votes/run/cancel-session.ts";
 import { closeSession } from "../../../../functions/votes/run/close-session.ts";
 import { extendSessionRoute } from "../../../../functions/votes/run/extend-session.ts";
@@ -9,7 +9,7 @@ import { remindVotersRoute } from "../../../../functions/votes/run/remind-voters
 import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { sessionMachine } from "../session-machine.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const session = anId("s", 1);

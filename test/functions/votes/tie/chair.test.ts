@@ -5,7 +5,7 @@ import { linkVisit } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { freezeNow } from "../../../support/freezing.ts";
 import { sessionMachine } from "../session-machine.ts";
-import { agreeTo, voteWorld } from "../vote-world.ts";
+import { agreeTo, voteWorld } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];

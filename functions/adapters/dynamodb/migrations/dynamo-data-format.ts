@@ -1,0 +1,44 @@
+import * as z from "zod";
+import {
+  FormatMarker,
+  formatMarkerKey,
+  registryLayoutKey,
+  type TableMigrationName,
+} from "../../../../schemas/data-format.ts";
+import type { DataFormatStore } from "../../../ports/migrations.ts";
+import {
+  beginSeatLog,
+  indexEvents,
+  indexNominations,
+  indexRegistry,
+  indexSessions,
+  markIssuedAwards,
+  type MigrationContext,
+  signLinks,
+  sumStages,
+} from "./to-format-2.ts";
+
+const implementations: Readonly<
+  Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
+> = {
+  "sign-links": signLinks,
+  "index-registry": indexRegistry,
+  "begin-seat-log": beginSeatLog,
+  "index-nominations": indexNominations,
+  "index-events": indexEvents,
+  "index-sessions": indexSessions,
+  "sum-stages": sumStages,
+  "mark-issued-awards": markIssuedAwards,
+};
+
+export const dynamoDataFormat = (
+  deps: Omit<MigrationContext, "firstUpgrade">,
+): DataFormatStore => ({
+  readMarker: () => deps.table.get(FormatMarker, formatMarkerKey),
+  writeMarker: (marker) => deps.table.write([{ put: { ...formatMarkerKey, ...marker } }]),
+  detectFormat: async () => {
+    if (await deps.table.get(z.object({}), registryLayoutKey)) return 2;
+    return (await deps.scanner.isEmpty()) ? undefined : 1;
+  },
+  migrate: (name, options) => implementations[name]({ ...deps, ...options }),
+});

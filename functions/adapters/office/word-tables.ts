@@ -1,0 +1,81 @@
+import { type Paragraph, Table, TableBorders, TableCell, TableRow } from "docx";
+import type { WordTable } from "../../../schemas/papers/word-document.ts";
+import type { SheetCell } from "../../../schemas/papers/workbook.ts";
+import { fontSize, mm, textParagraph, textWidth } from "./word-layout.ts";
+
+const numberColumnWidth = mm(21);
+
+const buildCell = (width: number, children: readonly Paragraph[]): TableCell =>
+  new TableCell({ width: { size: width, type: "dxa" }, children });
+
+/** Lays out two columns across the page, without borders. `leftWidth` is in twips. */
+export const buildTwoColumns = (
+  leftWidth: number,
+  left: readonly Paragraph[],
+  right: readonly Paragraph[],
+): Table =>
+  new Table({
+    width: { size: textWidth, type: "dxa" },
+    columnWidths: [leftWidth, textWidth - leftWidth],
+    layout: "fixed",
+    borders: TableBorders.NONE,
+    margins: { left: 0, right: 0 },
+    rows: [
+      new TableRow({
+        cantSplit: true,
+        children: [buildCell(leftWidth, left), buildCell(textWidth - leftWidth, right)],
+      }),
+    ],
+  });
+
+/** Builds a bordered table whose header row repeats on every page. Numbers align right. */
+export const buildDataTable = (table: WordTable): Table => {
+  const { columns, rows, total } = table;
+  const isNumeric = columns.map((_, column) =>
+    rows.every((row) => typeof row[column] === "number"),
+  );
+  const widths = computeColumnWidths(table, isNumeric);
+  const buildRow = (cells: readonly SheetCell[], kind: "header" | "data" | "total"): TableRow =>
+    new TableRow({
+      cantSplit: true,
+      ...(kind === "header" && { tableHeader: true }),
+      children: widths.map((width, column) => {
+        const cell = cells[column] ?? "";
+        const text = typeof cell === "number" ? cell.toLocaleString("vi-VN") : cell;
+        const alignment =
+          kind === "header" ? "center" : isNumeric[column] === true ? "right" : "left";
+        return buildCell(width, [
+          textParagraph(text, { alignment }, { bold: kind !== "data", ...fontSize(12) }),
+        ]);
+      }),
+    });
+  return new Table({
+    width: { size: textWidth, type: "dxa" },
+    columnWidths: widths,
+    layout: "fixed",
+    rows: [
+      buildRow(columns, "header"),
+      ...rows.map((cells) => buildRow(cells, "data")),
+      ...(total ? [buildRow(total, "total")] : []),
+    ],
+  });
+};
+
+/** Numeric columns are narrow; text columns share the rest by their longest cell. */
+const computeColumnWidths = (
+  { columns, rows }: WordTable,
+  isNumeric: readonly boolean[],
+): number[] => {
+  const shares = columns.map((title, column) => {
+    if (isNumeric[column] === true) return 0;
+    const lengths = [title, ...rows.map((row) => row[column])].map(
+      (cell) => String(cell ?? "").length,
+    );
+    return Math.min(40, Math.max(16, ...lengths));
+  });
+  const totalShares = shares.reduce((sum, share) => sum + share, 0);
+  const remaining = textWidth - numberColumnWidth * isNumeric.filter(Boolean).length;
+  return shares.map((share) =>
+    share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares),
+  );
+};

@@ -1,0 +1,47 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the page on which the desk lets a unit register late. */
+export const lateWords = catalogue({
+  vi: {
+    title: "Cho một đơn vị đăng ký muộn",
+    lead: (year: number) =>
+      `Đơn vị được ký giao ước thi đua năm ${year} một lần, và sau đó đề nghị được danh hiệu của năm.`,
+    search: "Tên đơn vị, hoặc tên cán bộ của đơn vị",
+    searchHint: "Gõ đến hết tên, có thể bỏ dấu. Ví dụ: po ko.",
+    find: "Tìm",
+    none: "Không tìm thấy đơn vị nào có cán bộ lập hồ sơ mang tên này. Xin kiểm tra lại tên, hoặc ghi cán bộ cho đơn vị ở trang “Danh bạ và vai trò” trước.",
+    more: "Còn đơn vị khác khớp mà chưa hiện ở đây. Hãy gõ thêm phần trước của tên, ví dụ “Nông nghiệp Tân Tiến” thay cho “Tân Tiến”, hoặc gõ địa chỉ thư điện tử của cán bộ.",
+    unit: "Đơn vị",
+    reason: "Lý do",
+    reasonHint: "Ai xem danh sách đăng ký hoặc hồ sơ của đơn vị cũng đọc được lý do này.",
+    then: "Cán bộ của đơn vị nhận một thư báo, có đường dẫn tới trang đăng ký.",
+    act: "Cho đăng ký muộn",
+    back: "Về danh sách đăng ký",
+    errors: {
+      unit: "Chọn đơn vị",
+      reason: "Ghi lý do, tối đa 500 ký tự",
+      signed: "Đơn vị này đã ký giao ước rồi",
+    },
+  },
+  en: {
+    title: "Let a unit register late",
+    lead: (year: number) =>
+      `The unit may sign the pledge for ${year} once, and can then be nominated for the titles of the year.`,
+    search: "Name of the unit, or of its officer",
+    searchHint: "Type the name to its end; marks may be left out. For example: po ko.",
+    find: "Find",
+    none: "No unit with an officer has this name. Check the name, or name an officer for the unit under “People and roles” first.",
+    more: "Other units fit and are not listed here. Type more of the name, for example “Nông nghiệp Tân Tiến” instead of “Tân Tiến”, or the officer’s mail address.",
+    unit: "Unit",
+    reason: "Reason",
+    reasonHint: "Everybody who sees the list of registrations or the unit’s nominations reads it.",
+    then: "The unit’s officers are told by mail, with the way to the page where they register.",
+    act: "Let it register late",
+    back: "Back to who has registered",
+    errors: {
+      unit: "Choose the unit",
+      reason: "Give the reason, at most 500 characters",
+      signed: "This unit has signed the pledge already",
+    },
+  },
+});

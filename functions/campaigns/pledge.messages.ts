@@ -1,0 +1,29 @@
+import { catalogue } from "../platform/messages/catalogue.ts";
+
+/** Words of what a unit pledged, beside its nomination. */
+export const pledgeWords = catalogue({
+  vi: {
+    title: "Giao ước thi đua đầu năm",
+    target: "Chỉ tiêu",
+    pledged: "Đã đăng ký",
+    reached: "Đạt được",
+    share: "So với đăng ký",
+    percent: (percent: number) => `${percent} %`,
+    signed: (name: string, position: string, day: string) =>
+      `${name}, ${position}, ký ngày ${day}.`,
+    late: (reason: string, by: string) =>
+      `Đơn vị đăng ký sau hạn, được ${by} đồng ý. Lý do: ${reason}`,
+  },
+  en: {
+    title: "Pledged for the year",
+    target: "Target",
+    pledged: "Pledged",
+    reached: "Reached",
+    share: "Of the pledge",
+    percent: (percent: number) => `${percent}%`,
+    signed: (name: string, position: string, day: string) =>
+      `Signed by ${name}, ${position}, on ${day}.`,
+    late: (reason: string, by: string) =>
+      `The unit registered after the last day, with the consent of ${by}. Reason: ${reason}`,
+  },
+});

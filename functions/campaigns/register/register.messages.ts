@@ -1,0 +1,89 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the page on which a unit registers for a campaign and signs its pledge. */
+export const registerWords = catalogue({
+  vi: {
+    title: (year: number) => `Đăng ký thi đua năm ${year}`,
+    lead: (until: string) =>
+      `Chọn danh hiệu, ghi vài con số, rồi ký. Đến hết ${until} ông/bà vẫn sửa được.`,
+    late: (reason: string, by: string) =>
+      `Đơn vị được đăng ký muộn. Lý do: ${reason} (${by}). Ký xong thì không sửa được nữa.`,
+    titles: "Đơn vị phấn đấu đạt danh hiệu nào?",
+    titlesHint: "Chọn một hoặc nhiều.",
+    targets: "Chỉ tiêu phấn đấu trong năm",
+    targetsHint: "Ghi ít nhất một con số. Chỉ tiêu nào không hợp với đơn vị thì để trống.",
+    target: (name: string, unit: string) => (unit === "" ? name : `${name} (${unit})`),
+    asked: (target: string) => `Cụm thi đua đặt ra: ${target}`,
+    other: "Thêm chỉ tiêu khác",
+    name: "Tên chỉ tiêu",
+    nameHint: "Ví dụ: Sản phẩm đạt OCOP",
+    unit: "Đơn vị tính",
+    figure: "Con số",
+    pledge: "Giao ước thi đua",
+    position: "Chức vụ của ông/bà",
+    positionHint: "Ví dụ: Giám đốc",
+    signing: (name: string) => `Người ký: ${name}.`,
+    choice: "Tôi đã xem lại và đồng ý ký giao ước này",
+    sign: "Ký giao ước thi đua",
+    errors: {
+      titles: "Chọn ít nhất một danh hiệu",
+      targets: "Ghi con số của ít nhất một chỉ tiêu",
+      figure: "Chỉ ghi con số, ví dụ: 2.500 hoặc 12,5",
+      name: "Ghi tên chỉ tiêu",
+      position: "Ghi chức vụ của ông/bà, ví dụ: Giám đốc",
+    },
+    doneTitle: "Đã đăng ký và ký giao ước",
+    done: (until: string) =>
+      `Ông/bà không cần làm gì thêm. Đến hết ${until} vẫn sửa được ở trang này.`,
+    stands: "Ông/bà không cần làm gì thêm. Hết hạn đăng ký, nên điều đã ký được giữ nguyên.",
+    aims: "Danh hiệu phấn đấu",
+    signed: "Đã ký",
+    signedBy: (name: string, position: string, at: string) => `${name}, ${position}, lúc ${at}`,
+    edit: "Sửa rồi ký lại",
+    closedTitle: (day: string) => `Đã hết hạn đăng ký ngày ${day}`,
+    closed:
+      "Đơn vị chưa ký giao ước. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ; Ban có thể cho đăng ký muộn.",
+  },
+  en: {
+    title: (year: number) => `Register for ${year}`,
+    lead: (until: string) =>
+      `Choose titles, give a few figures, then sign. You can change it until the end of ${until}.`,
+    late: (reason: string, by: string) =>
+      `Your unit may register late. Reason: ${reason} (${by}). Once signed, it cannot be changed.`,
+    titles: "Which titles does your unit aim at?",
+    titlesHint: "Choose one or several.",
+    targets: "Targets of the year",
+    targetsHint: "Give at least one figure. Leave empty what does not suit your unit.",
+    target: (name: string, unit: string) => (unit === "" ? name : `${name} (${unit})`),
+    asked: (target: string) => `The cluster asks for: ${target}`,
+    other: "Add other targets",
+    name: "Name of the target",
+    nameHint: "For example: products with an OCOP mark",
+    unit: "Unit of measure",
+    figure: "Figure",
+    pledge: "The pledge",
+    position: "Your position",
+    positionHint: "For example: Director",
+    signing: (name: string) => `Signed by ${name}.`,
+    choice: "I have checked this pledge and agree to sign it",
+    sign: "Sign the pledge",
+    errors: {
+      titles: "Choose at least one title",
+      targets: "Give the figure of at least one target",
+      figure: "Give a figure alone, for example 2.500 or 12,5",
+      name: "Name the target",
+      position: "Give your position, for example: Director",
+    },
+    doneTitle: "Registered and signed",
+    done: (until: string) =>
+      `There is nothing more for you to do. You can change it here until the end of ${until}.`,
+    stands: "There is nothing more for you to do. Registration is over, so what was signed stands.",
+    aims: "Aims at",
+    signed: "Signed",
+    signedBy: (name: string, position: string, at: string) => `${name}, ${position}, at ${at}`,
+    edit: "Change it and sign again",
+    closedTitle: (day: string) => `Registration ended on ${day}`,
+    closed:
+      "Your unit has not signed. If there is a good reason, phone the appraisal desk, which can admit it late.",
+  },
+});

@@ -1,0 +1,238 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the desk's page of one decision, and of taking it back. */
+export const oneDecisionWords = catalogue({
+  vi: {
+    title: (number: string) => `Quyết định số ${number}`,
+    draftTitle: "Dự thảo quyết định",
+    back: "Về danh sách quyết định",
+    drawUpAnother: "Lập quyết định khác cho các hồ sơ này",
+    state: "Tình trạng",
+    due: "Hạn ký",
+    since: "Trình ký từ",
+    holder: "Đang ở",
+    chairman: (name: string) => `Chủ tịch, ${name}`,
+    nobodyHolds: "Chưa có ai giữ vai trò Chủ tịch",
+    subject: "Nội dung",
+    reason: "Lý do",
+    basis: "Căn cứ",
+    askedBy: "Theo đề nghị của",
+    check: "Trang kiểm tra công khai",
+    file: "Mở quyết định (PDF)",
+    listTitle: (count: string) => `Danh sách: ${count}`,
+    name: "Tên tập thể, họ và tên",
+    part: "Chức vụ, địa phương",
+    standing: "Tình trạng",
+    revokedIn: (number: string) => `Đã bị thu hồi theo Quyết định số ${number}`,
+    stands: "Còn hiệu lực",
+    standings: {
+      "in-force": "Còn hiệu lực",
+      amended: "Còn hiệu lực, đã được đính chính hoặc sửa đổi",
+      "partly-revoked": "Đã bị thu hồi một phần",
+      revoked: "Đã bị thu hồi",
+    },
+    actsTitle: "Sửa quyết định đã ban hành",
+    actsLead:
+      "Tệp đã ban hành không bao giờ bị thay. Mỗi lần sửa là một quyết định mới, có số, ngày và chữ ký riêng.",
+    acts: {
+      correct: "Đính chính",
+      change: "Sửa đổi, bổ sung",
+      revoke: "Thu hồi khen thưởng",
+    },
+    hints: {
+      correct: "Sửa chỗ ghi sai: tên, chức vụ, địa phương.",
+      change: "Ghi khác đi vì sự việc đã khác.",
+      revoke: "Hủy bỏ khen thưởng của một số đối tượng hoặc toàn bộ.",
+    },
+    blocked: {
+      "not-published":
+        "Quyết định chưa công bố xong nên chưa sửa được. Xin mở lại trang này sau ít phút.",
+      "amends-another":
+        "Đây là quyết định sửa một quyết định khác. Nếu cần sửa tiếp, hãy lập quyết định mới từ quyết định gốc.",
+      revoked: "Quyết định không còn ai được khen thưởng nên không còn gì để sửa.",
+      pending:
+        "Một quyết định sửa quyết định này đang chờ ký. Xin chờ ban hành, hoặc hủy dự thảo đó trước.",
+    },
+    seePending: "Xem dự thảo đang chờ ký",
+    /** What it does to another decision, as a name for lists and mails. */
+    amending: {
+      correct: (number: string) => `đính chính Quyết định số ${number}`,
+      change: (number: string) => `sửa đổi, bổ sung Quyết định số ${number}`,
+      revoke: (number: string) => `thu hồi khen thưởng tại Quyết định số ${number}`,
+    },
+    amends: (number: string) => `Sửa Quyết định số ${number}`,
+    amendedTitle: "Các quyết định sửa quyết định này",
+    historyTitle: "Diễn biến",
+    events: {
+      opened: "Lập và trình ký",
+      reminded: "Gửi thư nhắc ký",
+      signed: "Ký",
+      numbered: "Cấp số và ngày",
+      published: "Công bố",
+      cancelled: "Hủy dự thảo",
+      correct: "Được đính chính",
+      change: "Được sửa đổi, bổ sung",
+      revoke: "Bị thu hồi khen thưởng",
+    },
+    byNumber: (number: string) => `Quyết định số ${number}`,
+    heldFrozen:
+      "Có hồ sơ trong danh sách đang tạm dừng xét, nên không ban hành. Các hồ sơ được lập quyết định khác khi đủ điều kiện.",
+    ownTitle: "Cần người khác ký",
+    own: (names: string) =>
+      `Người đang giữ vai trò ký không ký được, vì trong danh sách có chính mình, đơn vị của mình hoặc hồ sơ đã tự mình thẩm định: ${names}. Xin đề nghị quản trị danh bạ giao vai trò ký cho một Phó Chủ tịch (ký thay) cho đến khi ký xong.`,
+    frozenTitle: "Dự thảo này chưa ký được",
+    frozen: (names: string) =>
+      `Đang tạm dừng xét: ${names}. Xin hủy dự thảo và lập lại cho các hồ sơ còn lại, hoặc chờ hồ sơ được xét tiếp.`,
+    nobodyLeft: "Mọi đề nghị trong danh sách đã được rút.",
+    unreachedTitle: (names: string) => `Thư chưa tới: ${names}`,
+    unreached:
+      "Quyết định vẫn chờ ký và không mất gì. Xin hỏi lại địa chỉ thư; nếu sai, báo người quản trị sửa trong danh bạ vai trò hoặc giao vai trò cho người khác, rồi bấm nút nhắc ký ở cuối trang.",
+    untold:
+      "Những người này chưa nhận được thư báo về quyết định. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
+    remind: "Nhắc Chủ tịch ký",
+    remindNext: "Chủ tịch nhận thư mới; đường dẫn trong thư trước hết tác dụng.",
+    cancel: "Hủy dự thảo",
+    said: {
+      reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
+      before: {
+        title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
+        next: "Giờ gửi thư nhắc được ghi ở phần Diễn biến. Từ ngày mai có thể nhắc lại; việc gấp, xin gọi điện.",
+      },
+      drafted: {
+        title: "Đã lập dự thảo và trình Chủ tịch ký",
+        next: "Chủ tịch nhận được thư có đường dẫn ký trong ít phút. Quyết định gốc chưa thay đổi gì cho tới khi ký xong.",
+      },
+      cancelled: {
+        title: "Đã hủy dự thảo",
+        next: "Không có gì được ban hành. Các hồ sơ trong danh sách có thể đưa vào quyết định khác.",
+      },
+      changed: {
+        title: "Chưa làm gì, vì tình trạng vừa thay đổi",
+        next: "Xin xem tình trạng mới nhất dưới đây.",
+      },
+    },
+    cancelTitle: "Hủy dự thảo quyết định",
+    cancelLead:
+      "Đường dẫn đã gửi Chủ tịch hết tác dụng ngay. Không có số nào được cấp. Các hồ sơ trong danh sách trở lại chờ lập quyết định.",
+    cancelReason: "Lý do hủy",
+    cancelReasonHint: "Ghi vào diễn biến của quyết định, ví dụ: danh sách còn thiếu một tập thể.",
+    cancelReasonWrong: "Cần ghi lý do hủy, từ 5 đến 500 ký tự.",
+    tooLateTitle: "Không hủy được nữa",
+    tooLate:
+      "Chủ tịch đã ký trước khi yêu cầu này tới nơi; quyết định được ban hành. Muốn thay đổi, hãy lập quyết định thu hồi hoặc sửa đổi.",
+    keep: "Không hủy, quay lại",
+  },
+  en: {
+    title: (number: string) => `Decision ${number}`,
+    draftTitle: "Draft decision",
+    back: "Back to the decisions",
+    drawUpAnother: "Draw up another decision for these nominations",
+    state: "State",
+    due: "Sign before",
+    since: "Sent for signature on",
+    holder: "With",
+    chairman: (name: string) => `the chairman, ${name}`,
+    nobodyHolds: "Nobody holds the chairman’s seat",
+    subject: "What it does",
+    reason: "Reason",
+    basis: "Ground",
+    askedBy: "On the request of",
+    check: "Public page to check it",
+    file: "Open the decision (PDF)",
+    listTitle: (count: string) => `List: ${count}`,
+    name: "Name",
+    part: "Position, place",
+    standing: "State",
+    revokedIn: (number: string) => `Revoked by decision ${number}`,
+    stands: "In force",
+    standings: {
+      "in-force": "In force",
+      amended: "In force, corrected or changed",
+      "partly-revoked": "Revoked in part",
+      revoked: "Revoked",
+    },
+    actsTitle: "Change an issued decision",
+    actsLead:
+      "The issued file is never replaced. Every change is a new decision with its own number, date and signature.",
+    acts: { correct: "Correct", change: "Change", revoke: "Revoke awards" },
+    hints: {
+      correct: "Correct a slip: a name, a position, a place.",
+      change: "Say something else because the facts are different.",
+      revoke: "Take awards back from some or all of those named.",
+    },
+    blocked: {
+      "not-published": "It is still being published. Open this page again in a few minutes.",
+      "amends-another": "This decision amends another. To change more, start from the first one.",
+      revoked: "Nobody is honoured by it any more, so there is nothing to change.",
+      pending:
+        "A decision that amends this one waits for its signature. Wait for it, or cancel that draft first.",
+    },
+    seePending: "See the draft that waits",
+    amending: {
+      correct: (number: string) => `correction of decision ${number}`,
+      change: (number: string) => `change of decision ${number}`,
+      revoke: (number: string) => `revocation of awards of decision ${number}`,
+    },
+    amends: (number: string) => `Amends decision ${number}`,
+    amendedTitle: "Decisions that amend this one",
+    historyTitle: "What happened",
+    events: {
+      opened: "Drawn up and sent for signature",
+      reminded: "Reminder sent",
+      signed: "Signed",
+      numbered: "Numbered and dated",
+      published: "Published",
+      cancelled: "Draft cancelled",
+      correct: "Corrected",
+      change: "Changed",
+      revoke: "Awards revoked",
+    },
+    byNumber: (number: string) => `Decision ${number}`,
+    heldFrozen:
+      "A nomination on its list is on hold, so it was not issued. They go into another decision when they may.",
+    ownTitle: "Somebody else has to sign",
+    own: (names: string) =>
+      `Whoever holds the seat that signs cannot, because the list has the signer or a unit of the signer: ${names}. Ask an administrator to hand the seat to a vice chairman until it is signed.`,
+    frozenTitle: "This draft cannot be signed yet",
+    frozen: (names: string) =>
+      `On hold: ${names}. Please cancel the draft and draw it up anew for the others, or wait until the nomination goes on.`,
+    nobodyLeft: "Every nomination on its list was withdrawn.",
+    unreachedTitle: (names: string) => `No mail has reached: ${names}`,
+    unreached:
+      "The decision still waits, and nothing is lost. Ask for the right address; if it is wrong, have an administrator mend it or give the role to somebody else, then use the button at the end of this page.",
+    untold:
+      "These people have not been told of the decision. Please tell them in another way, and have an administrator mend the address.",
+    remind: "Remind the chairman",
+    remindNext: "The chairman gets a new mail; the link in the earlier one stops working.",
+    cancel: "Cancel the draft",
+    said: {
+      reminded: { title: "Reminder sent", next: "The new link replaces the earlier one." },
+      before: {
+        title: "There was a reminder today already, so no other mail was sent",
+        next: "Under “What happened” you see when. You can remind again tomorrow; if it is urgent, please phone.",
+      },
+      drafted: {
+        title: "Drawn up and sent to the chairman",
+        next: "The chairman gets a mail within minutes. Nothing about the first decision changes until it is signed.",
+      },
+      cancelled: {
+        title: "Draft cancelled",
+        next: "Nothing was issued. The nominations on its list may go into another decision.",
+      },
+      changed: {
+        title: "Nothing was done, because the state has just changed",
+        next: "Please see the latest state below.",
+      },
+    },
+    cancelTitle: "Cancel the draft decision",
+    cancelLead:
+      "The chairman’s link stops working at once. No number is given. The nominations on the list wait for a decision again.",
+    cancelReason: "Reason",
+    cancelReasonHint: "Kept with the decision, for example: one collective is missing.",
+    cancelReasonWrong: "Give the reason in 5 to 500 characters.",
+    tooLateTitle: "It can no longer be cancelled",
+    tooLate:
+      "The chairman had signed before this arrived; the decision is issued. To change it, draw up a decision that amends or revokes it.",
+    keep: "Keep it and go back",
+  },
+});

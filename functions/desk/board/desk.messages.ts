@@ -1,0 +1,209 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the appraisal desk: the list of open nominations. */
+export const deskWords = catalogue({
+  vi: {
+    title: "Hồ sơ đang xét",
+    lead: "Trước hết là hồ sơ đang vướng: ở chỗ ai, vì sao. Sau đó là mọi hồ sơ, hạn gần nhất ở trên.",
+    all: "Tất cả, theo hạn",
+    season: "Toàn cảnh đợt xét, và việc gì sẽ trễ",
+    counts: (shown: number, late: number) =>
+      late === 0 ? `${shown} hồ sơ` : `${shown} hồ sơ, ${late} quá hạn`,
+    more: "Xem tiếp",
+    first: "Về đầu danh sách",
+    download: "Tải bảng Excel",
+    csv: "Tải tệp CSV cho phần mềm khác",
+    fileName: (day: string) => `ho-so-dang-xet-${day}`,
+    asOf: (at: string) => `Theo hệ thống lúc ${at}.`,
+    cut: (most: number) =>
+      `Bảng chỉ có ${most} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
+    none: "Không có hồ sơ nào đang xét.",
+    noneFits: "Không có hồ sơ nào khớp với điều đang lọc.",
+    noneFitsYet: (named: boolean): string =>
+      named
+        ? "Chưa thấy hồ sơ nào khớp. Gõ đến hết tên của đối tượng thì tìm thấy ngay; nếu tìm theo người đang giữ thì xem tiếp."
+        : "Chưa thấy hồ sơ nào khớp; xem tiếp để tìm trong phần sau của danh sách.",
+    filter: {
+      label: "Lọc hồ sơ",
+      name: "Tên đối tượng hoặc người đang giữ",
+      season: "Đợt xét",
+      stage: "Bước",
+      province: "Tỉnh, thành phố",
+      all: "Tất cả",
+      returned: "Chờ bổ sung",
+      overdue: "Chỉ hồ sơ quá hạn",
+      frozen: "Chỉ hồ sơ tạm dừng",
+    },
+    columns: {
+      nominee: "Đối tượng",
+      stage: "Bước",
+      holder: "Đang ở",
+      since: "Từ",
+      due: "Hạn",
+      act: "Việc có thể làm",
+      award: "Hình thức khen thưởng",
+      province: "Tỉnh, thành phố",
+      people: "Người giữ",
+      daysLeft: "Còn (ngày làm việc)",
+      why: "Vướng mắc",
+    },
+    returnedFrom: (stage: string) => `Chờ bổ sung (trả lại từ “${stage}”)`,
+    nobody: "Chưa có ai giữ vai trò này",
+    late: "Quá hạn",
+    bounced: (name: string) => `Thư gửi ${name} bị trả lại`,
+    notSent: (name: string) => `Thư gửi ${name} chưa đi được, hệ thống đang gửi lại`,
+    recused: "Không được tự thẩm định: hãy giao nơi khác",
+    noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
+    remind: "Nhắc lại",
+    draft: "Lập quyết định",
+    reassign: "Giao nơi khác",
+    aboutNominee: (name: string) => `– ${name}`,
+    objections: "Có ý kiến phản đối chờ trả lời",
+    objected: (day: string, count: number) =>
+      count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`,
+    waiting: {
+      title: "Đang chờ",
+      unreached: (names: string) => `Thư chưa tới: ${names}`,
+      sessions: (count: number) => `${count} phiên chưa xong`,
+      session: (title: string, closes: string) => `${title}, đóng ${closes}`,
+      decisions: (count: number) => `${count} quyết định chưa ban hành`,
+      decision: (award: string, people: number, state: string) =>
+        `${award}, ${people} đối tượng: ${state}`,
+      states: {
+        waiting: "chờ ký",
+        approved: "đã ký, đang ban hành",
+        numbered: "đã có số, đang ban hành",
+        issued: "đã ban hành, đang công bố",
+        published: "đã công bố",
+        cancelled: "đã hủy",
+      },
+    },
+    said: {
+      reminded: {
+        title: "Đã nhắc",
+        next: "Người đang giữ vừa được gửi thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước hết dùng được; thư mới có đường dẫn mới.",
+      },
+      reassigned: {
+        title: "Đã giao",
+        next: "Người nhận vừa được gửi thư kèm đường dẫn riêng; đường dẫn cũ hết dùng được.",
+      },
+      changed: {
+        title: "Lần bấm vừa rồi không làm gì",
+        next: "Hồ sơ đã thay đổi từ khi trang này mở ra. Xin xem lại danh sách.",
+      },
+      several: (done: number, left: number) => ({
+        title: `Đã xử lý ${done} hồ sơ`,
+        next:
+          left === 0
+            ? "Những ai có việc vừa được gửi thư."
+            : `${left} hồ sơ còn lại giữ nguyên: việc này không hợp với chúng, chúng vừa thay đổi, hoặc nơi đang giữ đã được nhắc hôm nay.`,
+      }),
+      none: {
+        title: "Chưa chọn hồ sơ nào",
+        next: "Hãy đánh dấu các hồ sơ trong danh sách rồi bấm lại.",
+      },
+    },
+  },
+  en: {
+    title: "Open nominations",
+    lead: "What has stalled, with whom and why; then all of them by due date.",
+    all: "All, by due date",
+    season: "The season at a glance, and what will be late",
+    counts: (shown: number, late: number) =>
+      `${shown} ${shown === 1 ? "nomination" : "nominations"}${late === 0 ? "" : `, ${late} overdue`}`,
+    more: "See more",
+    first: "Back to the start",
+    download: "Download as a spreadsheet",
+    csv: "Download as CSV for other programs",
+    fileName: (day) => `open-nominations-${day}`,
+    asOf: (at) => `As of ${at}.`,
+    cut: (most) => `These are the first ${most} nominations. Narrow the list to see others.`,
+    none: "No nomination is open.",
+    noneFits: "No nomination fits the filter.",
+    noneFitsYet: (named) =>
+      named
+        ? "None fits so far. A nominee is found at once when the name is typed to its end; to look for whoever has it, see more."
+        : "None fits so far; see more to search the rest of the list.",
+    filter: {
+      label: "Filter nominations",
+      name: "Name of the nominee, or of whoever has it",
+      season: "Season",
+      stage: "Stage",
+      province: "Province",
+      all: "All",
+      returned: "Waiting for completion",
+      overdue: "Overdue only",
+      frozen: "On hold only",
+    },
+    columns: {
+      nominee: "Nominee",
+      stage: "Stage",
+      holder: "Now with",
+      since: "Since",
+      due: "Due",
+      act: "What you can do",
+      award: "Award",
+      province: "Province",
+      people: "Person",
+      daysLeft: "Working days left",
+      why: "What is wrong",
+    },
+    returnedFrom: (stage: string) => `Waiting for completion (returned from “${stage}”)`,
+    nobody: "Nobody holds this role yet",
+    late: "Overdue",
+    bounced: (name: string) => `Mail to ${name} came back`,
+    notSent: (name: string) => `Mail to ${name} has not left yet and is sent again`,
+    recused: "May not review the own matter: please reassign",
+    noCluster: "In no cluster yet: please put it into one",
+    remind: "Remind",
+    draft: "Draw up the decision",
+    reassign: "Reassign",
+    aboutNominee: (name: string) => `– ${name}`,
+    objections: "Objections wait for an answer",
+    objected: (day: string, count: number) =>
+      count === 1 ? `since ${day}` : `since ${day}, ${count} of them`,
+    waiting: {
+      title: "Waiting",
+      unreached: (names: string) => `No mail has reached ${names}`,
+      sessions: (count: number) => `${count} unfinished ${count === 1 ? "session" : "sessions"}`,
+      session: (title: string, closes: string) => `${title}, closes ${closes}`,
+      decisions: (count: number) =>
+        `${count} unpublished ${count === 1 ? "decision" : "decisions"}`,
+      decision: (award: string, people: number, state: string) =>
+        `${award}, ${people} ${people === 1 ? "nominee" : "nominees"}: ${state}`,
+      states: {
+        waiting: "waits for the signature",
+        approved: "signed, being issued",
+        numbered: "numbered, being issued",
+        issued: "issued, being published",
+        published: "published",
+        cancelled: "cancelled",
+      },
+    },
+    said: {
+      reminded: {
+        title: "Reminded",
+        next: "Whoever has it was mailed, and so was whoever was asked about it and has not answered. For a review, the link in the mail before works no more; the new mail has a new one.",
+      },
+      reassigned: {
+        title: "Reassigned",
+        next: "The new holder was mailed a link; the old links work no more.",
+      },
+      changed: {
+        title: "Nothing was done this time",
+        next: "The nomination has changed since this page was opened. Please look at the list again.",
+      },
+      several: (done, left) => ({
+        title: `Done for ${done}`,
+        next:
+          left === 0
+            ? "Whoever has something to do was mailed."
+            : `${left} ${left === 1 ? "stays as it is" : "stay as they are"}: it does not fit, something has just changed, or whoever has it was reminded today.`,
+      }),
+      none: {
+        title: "None was chosen",
+        next: "Tick nominations in the list and press again.",
+      },
+    },
+  },
+});

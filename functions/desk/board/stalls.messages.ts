@@ -1,0 +1,93 @@
+import type { StallKind, UndecidedWhy } from "../../../schemas/stage.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Says why, of those whom it is about. */
+type Why = (names: string) => string;
+
+/** Words of the nominations that do not move. */
+export const stallWords = catalogue({
+  vi: {
+    title: "Hồ sơ đang vướng",
+    lead: "Việc nặng nhất đứng đầu, kèm nút giúp được. Hệ thống xem lại mỗi giờ.",
+    caption: "Vì sao vướng, ở ai, từ khi nào",
+    none: "Không có hồ sơ nào đang vướng.",
+    more: "Xem tiếp các hồ sơ vướng",
+    columns: { why: "Vì sao", holder: "Đang ở", act: "Việc giúp được" },
+    since: (day: string) => `từ ${day}`,
+    kinds: {
+      adrift: () => "Hệ thống không tự đưa hồ sơ đi tiếp được",
+      "no-cluster": () => "Đơn vị chưa thuộc cụm thi đua nào",
+      vacant: () => "Nơi đang giữ chưa có ai phụ trách",
+      recused: () => "Người đang giữ không được tự thẩm định",
+      unreached: (names) => `Thư chưa tới ${names}`,
+      short: (names) => `Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới ${names}`,
+      undecided: () => "Phiên bỏ phiếu đã đóng mà chưa quyết định gì",
+      overdue: () => "Quá hạn trả lời",
+      begun: () => "Đã bắt đầu làm rồi dừng lại",
+      asked: (names) =>
+        names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`,
+    } satisfies Record<StallKind, Why>,
+    undecided: {
+      "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
+      "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
+      "ballots-damaged": "Phiên bỏ phiếu chưa quyết định gì: hòm phiếu đã bị can thiệp",
+      "chair-silent": "Phiên bỏ phiếu bằng phiếu, và chủ tọa chưa quyết định",
+    } satisfies Record<UndecidedWhy, string>,
+    helps: {
+      run: "Chạy tiếp",
+      cluster: "Xếp cụm",
+      appoint: "Ghi người phụ trách",
+      appointBy: "Người quản trị danh bạ ghi được người phụ trách.",
+      address: "Sửa địa chỉ thư",
+      addressBy: "Người quản trị danh bạ sửa được địa chỉ thư.",
+      session: "Mở phiên để gia hạn",
+      vote: "Mở phiên mới",
+      decision: "Mở quyết định",
+    },
+    choose: (name: string) => `Chọn ${name}`,
+    all: "Chọn tất cả",
+    several: "Xử lý các hồ sơ đã chọn",
+  },
+  en: {
+    title: "Stalled nominations",
+    lead: "The worst first, each with the button that helps. The system looks again every hour.",
+    caption: "Why, with whom, and since when",
+    none: "No nomination has stalled.",
+    more: "See more that have stalled",
+    columns: { why: "Why", holder: "Now with", act: "What helps" },
+    since: (day) => `since ${day}`,
+    kinds: {
+      adrift: () => "The system cannot move it on by itself",
+      "no-cluster": () => "Its alliance is in no cluster",
+      vacant: () => "Nobody holds the role that has it",
+      recused: () => "Whoever has it may not review the own matter",
+      unreached: (names) => `No mail has reached ${names}`,
+      short: (names) => `Its vote will lack a quorum: no invitation has reached ${names}`,
+      undecided: () => "Its vote decided nothing",
+      overdue: () => "Overdue",
+      begun: () => "Begun, and left there",
+      asked: (names) =>
+        names === "" ? "Waits for an answer of the unit" : `Waits for the opinion of ${names}`,
+    },
+    undecided: {
+      "no-quorum": "Its vote had no quorum and decided nothing",
+      "nobody-may-vote": "Its vote decided nothing: no member may vote on it",
+      "ballots-damaged": "Its vote decided nothing: somebody tampered with the ballots",
+      "chair-silent": "Its vote was a tie, and the chair has not decided",
+    },
+    helps: {
+      run: "Run it again",
+      cluster: "Put it into a cluster",
+      appoint: "Name somebody",
+      appointBy: "An administrator can name somebody.",
+      address: "Correct the address",
+      addressBy: "An administrator can correct the address.",
+      session: "Open the session to give it time",
+      vote: "Open another session",
+      decision: "Open the decision",
+    },
+    choose: (name) => `Choose ${name}`,
+    all: "Choose all",
+    several: "Help with those chosen",
+  },
+});

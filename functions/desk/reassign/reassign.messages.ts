@@ -1,0 +1,19 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of giving a review to another seat. */
+export const reassignWords = catalogue({
+  vi: {
+    title: "Giao cho nơi khác thẩm định",
+    lead: (nominee: string, holder: string) => `${nominee}. Đang ở ${holder}.`,
+    then: "Nơi nhận được gửi thư kèm đường dẫn riêng. Đường dẫn đã gửi cho nơi đang giữ hết dùng được ngay. Lý do được ghi vào nhật ký của hồ sơ.",
+    act: "Giao hồ sơ",
+    back: "Về danh sách",
+  },
+  en: {
+    title: "Give the review to somebody else",
+    lead: (nominee: string, holder: string) => `${nominee}. Now with ${holder}.`,
+    then: "The new holder is mailed a link. Links sent to the present holder stop working at once. The reason goes into the nomination’s record.",
+    act: "Reassign the review",
+    back: "Back to the list",
+  },
+});

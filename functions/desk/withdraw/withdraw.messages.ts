@@ -1,0 +1,50 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of taking a nomination back. */
+export const withdrawWords = catalogue({
+  vi: {
+    withdrawTitle: "Rút đề nghị này?",
+    discardTitle: "Bỏ hồ sơ này?",
+    withdrawLead:
+      "Hồ sơ dừng lại ngay, mọi đường dẫn đã gửi cho người thẩm định và bỏ phiếu hết hiệu lực. Không mở lại được; muốn đề nghị lại phải tạo hồ sơ mới.",
+    discardLead:
+      "Hồ sơ chưa gửi cho ai. Bỏ rồi thì không sửa tiếp được; nội dung vẫn còn để xem lại.",
+    withdrawAct: "Rút đề nghị",
+    discardAct: "Bỏ hồ sơ",
+    keep: "Không, giữ lại",
+    stands: {
+      /** What became of it says the nomination itself. */
+      closed: { title: "Đề nghị này đã kết thúc, không rút được nữa", next: undefined },
+      moving: {
+        title: "Hồ sơ đang chuyển bước",
+        next: "Vừa có ý kiến về hồ sơ này. Chờ một phút rồi thử lại; chưa có gì thay đổi.",
+      },
+      signed: {
+        title: "Chủ tịch đã ký quyết định, không rút được nữa",
+        next: "Quyết định khen thưởng có đề nghị này đã được ký và đang được ban hành. Chưa có gì thay đổi ở hồ sơ. Nếu đơn vị không nhận khen thưởng, xin liên hệ Ban Tổ chức cán bộ: chỉ một quyết định mới thay được quyết định đã ký.",
+      },
+    },
+  },
+  en: {
+    withdrawTitle: "Withdraw this nomination?",
+    discardTitle: "Discard this dossier?",
+    withdrawLead:
+      "It stops at once, and the links mailed to reviewers and voters no longer work. It cannot be reopened; to nominate again, start a new dossier.",
+    discardLead:
+      "It was not sent to anybody. Once discarded it cannot be edited; it can still be read.",
+    withdrawAct: "Withdraw the nomination",
+    discardAct: "Discard the dossier",
+    keep: "No, keep it",
+    stands: {
+      closed: { title: "This nomination has ended and cannot be withdrawn", next: undefined },
+      moving: {
+        title: "The dossier is between two stages",
+        next: "Somebody has just answered about it. Wait a minute and try again; nothing has changed.",
+      },
+      signed: {
+        title: "The chairman has signed, so it cannot be withdrawn any more",
+        next: "The decision with this nomination is signed and being issued. Nothing has changed here. If your unit does not accept the award, ask the appraisal desk: only a new decision can change one that is signed.",
+      },
+    },
+  },
+});

@@ -1,0 +1,108 @@
+import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+import type { ScoreError } from "./scores.rules.ts";
+
+const { whole } = scoreRules;
+
+/** Words of the pages on which a nomination is scored by its cluster's scale. */
+export const scoreWords = catalogue({
+  vi: {
+    title: "Tự chấm điểm",
+    task: "Chấm theo thang điểm của cụm; không cần nộp bảng chấm điểm riêng",
+    lead: "Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một liên minh khác trong cụm sẽ kiểm tra chéo, rồi người thẩm định cho điểm.",
+    most: (points: number) => `Tối đa ${points} điểm`,
+    unit: (unit: string) => `Đơn vị tính: ${unit}`,
+    target: (target: string) => `Chỉ tiêu: ${target}`,
+    source: (source: string) => `Nguồn số liệu: ${source}`,
+    reached: (unit: string) => `Kết quả đạt được (${unit})`,
+    reachedShort: "Kết quả",
+    ownPoints: "Điểm tự chấm",
+    columns: { self: "Tự chấm", checked: "Kiểm tra chéo", appraised: "Thẩm định" },
+    tableTitle: "Điểm theo thang của cụm",
+    criterion: "Tiêu chí (điểm tối đa)",
+    total: "Cộng",
+    unchecked: (due: string) =>
+      `Chưa có kết quả kiểm tra chéo của liên minh được mời; hạn ${due}. Hồ sơ không phải chờ.`,
+    nobodyChecks: "Không có liên minh nào được mời kiểm tra chéo.",
+    inAll: (self: number | string) => `Tự chấm ${self} điểm. Xem từng tiêu chí`,
+    totals: (self: number | string, checked: number | string) =>
+      `Cộng: tự chấm ${self}, kiểm tra chéo ${checked}.`,
+    reason: "Lý do (đơn vị sẽ đọc)",
+    reasonHint: (points: number) => `Chênh từ ${points} điểm trở lên thì ghi lý do`,
+    check: {
+      title: "Kiểm tra chéo điểm",
+      lead: (owner: string, due: string) =>
+        `${owner} đã tự chấm như dưới đây. Xin ông/bà ghi điểm theo số liệu và minh chứng, đến hết ngày ${due}. Điểm của ông/bà được nêu bên cạnh khi thẩm định và bỏ phiếu.`,
+      papers: (count: number) => `Xem giấy tờ trong hồ sơ (${count})`,
+      save: "Gửi kết quả kiểm tra",
+      doneTitle: "Đã ghi kết quả kiểm tra chéo",
+      done: "Ông/bà không cần làm gì thêm.",
+    },
+    evidence: "Minh chứng",
+    evidenceHint: "Ví dụ: Giấy đăng ký ngày 12/5/2022; đã gửi ảnh ở mục Tài liệu minh chứng.",
+    save: "Lưu điểm",
+    kept: "Những gì đã điền được giữ lại",
+    changed: "Thang điểm của cụm vừa được sửa",
+    changedNext: "Những gì ông/bà vừa điền còn ở dưới. Xin xem lại theo thang mới rồi lưu.",
+    points: (points: number) => `${points}/${whole} điểm`,
+    errors: {
+      missing: (name: string) => `Ghi điểm cho “${name}”`,
+      most: (name: string, most: number) => `Điểm cho “${name}” phải là số nguyên từ 0 đến ${most}`,
+      long: (name: string) => `Viết ngắn lại ở “${name}”`,
+      unexplained: (name: string) => `Ghi lý do vì sao điểm cho “${name}” khác nhiều`,
+    },
+  },
+  en: {
+    title: "Score yourselves",
+    task: "By the scale of the cluster; no score sheet of your own is needed",
+    lead: "Give your unit points for each criterion. Another alliance of the cluster checks them, then the appraiser gives the points.",
+    most: (points) => `At most ${points} points`,
+    unit: (unit) => `Counted in: ${unit}`,
+    target: (target) => `Target: ${target}`,
+    source: (source) => `Source of the figure: ${source}`,
+    reached: (unit) => `Reached (${unit})`,
+    reachedShort: "Reached",
+    ownPoints: "Your own points",
+    columns: { self: "By the unit", checked: "Checked", appraised: "Appraised" },
+    tableTitle: "Points by the scale of the cluster",
+    criterion: "Criterion (most points)",
+    total: "Total",
+    unchecked: (due) =>
+      `The alliance that was asked has not checked the points yet; it may until ${due}. The nomination does not wait for it.`,
+    nobodyChecks: "No other alliance was asked to check the points.",
+    inAll: (self) => `By the unit: ${self} points. See each criterion`,
+    totals: (self, checked) => `Total: by the unit ${self}, checked ${checked}.`,
+    reason: "Reason (the unit will read it)",
+    reasonHint: (points) => `Give a reason from a difference of ${points} points on`,
+    check: {
+      title: "Check the points",
+      lead: (owner, due) =>
+        `${owner} has scored itself as you see. Please give points by the figures and the evidence until ${due}. Yours stand beside them at the appraisal and the vote.`,
+      papers: (count) => `See the papers of the dossier (${count})`,
+      save: "Send the points",
+      doneTitle: "Your check was recorded",
+      done: "There is nothing left for you to do.",
+    },
+    evidence: "Evidence",
+    evidenceHint: "For example: registration of 12/5/2022; a photograph is among the evidence.",
+    save: "Save the points",
+    kept: "What you have filled in was kept",
+    changed: "The scale of the cluster has just been changed",
+    changedNext:
+      "What you have typed is still below. Please look at it by the new scale, and save.",
+    points: (points) => `${points}/${whole} points`,
+    errors: {
+      missing: (name) => `Give points for “${name}”`,
+      most: (name, most) => `The points for “${name}” must be a whole number from 0 to ${most}`,
+      long: (name) => `Please shorten what you say of “${name}”`,
+      unexplained: (name) => `Say why the points for “${name}” differ so much`,
+    },
+  },
+});
+
+/** What is wrong with the points of a criterion, for whoever gave them. */
+export const scoreErrorSentence = (
+  { problem, criterion }: ScoreError,
+  language: Language,
+): string => scoreWords[language].errors[problem](criterion.name, criterion.most);

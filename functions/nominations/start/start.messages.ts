@@ -1,0 +1,220 @@
+import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { shortDate } from "../../../schemas/values/dates.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+import { awardTitle } from "../past-awards.rules.ts";
+import { writingWords } from "../confirm/writing.messages.ts";
+import type { Obstacle } from "./eligibility.rules.ts";
+
+/** Words of beginning a nomination. */
+export const startWords = catalogue({
+  vi: {
+    title: "Đề nghị khen thưởng mới",
+    lead: "Chọn hình thức khen thưởng. Sau đó chỉ cần điền tên; mọi thứ được lưu lại, làm tiếp lúc nào cũng được.",
+    openUntil: (day: string) => `Nhận hồ sơ đến hết ${day}`,
+    notNow: "Các đợt chưa nhận hoặc không còn nhận hồ sơ",
+    hindered: "Đơn vị của ông/bà không đề nghị khen thưởng được nữa",
+    unpledged: (year: number) => `Chưa đăng ký thi đua năm ${year}`,
+    register: "Đăng ký thi đua",
+    keptUnpledged: "Hồ sơ này được giữ nguyên, nhưng chỉ nộp được khi đơn vị đã ký giao ước.",
+    none: "Hiện không có đợt xét nào đang nhận hồ sơ",
+    noneNext:
+      "Khi có đợt mới, Liên minh HTX tỉnh sẽ thông báo. Hồ sơ cũ của ông/bà vẫn còn trong danh sách.",
+    forKinds: {
+      collective: "Dành cho tập thể",
+      individual: "Dành cho cá nhân",
+      both: "Dành cho tập thể hoặc cá nhân",
+    },
+    nomineeTitle: "Đề nghị cho ai?",
+    nomineeLead: "Sau bước này hồ sơ được tạo và lưu lại ngay. Chưa gửi cho ai cả.",
+    who: "Đối tượng được đề nghị",
+    wholeUnit: (name: string | undefined) =>
+      name === undefined ? "Cả đơn vị" : `Cả đơn vị: ${name}`,
+    team: "Một tập thể trong đơn vị",
+    teamName: "Tên tập thể",
+    teamHint: "Ví dụ: Tổ sản xuất số 2, HTX Pô Kô",
+    person: "Một cá nhân",
+    personName: "Họ và tên",
+    personHint: "Như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
+    position: "Chức vụ, đơn vị công tác",
+    positionHint: "Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
+    organisation: "Ông/bà đề nghị thay mặt",
+    papers: "Giấy tờ cần có",
+    drawn:
+      "Báo cáo thành tích và tờ trình do hệ thống soạn từ vài câu trả lời của ông/bà; người đứng đầu đơn vị chỉ cần xác nhận.",
+    scored: "Điểm thì ông/bà ghi ngay trên trang, theo thang của cụm.",
+    papersHint:
+      "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
+    extraPapers: "Nếu có:",
+    act: "Tạo hồ sơ",
+    otherAward: "Chọn hình thức khác",
+    many: "Nhiều người? Gửi một bảng Excel",
+    chooseWho: "Chọn đề nghị cho ai",
+    nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
+    nameLong: "Tên dài quá 200 chữ cái; hãy viết ngắn hơn",
+    positionMissing: "Điền chức vụ và nơi làm việc. Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
+    noAlliance: (province: string) =>
+      `Danh bạ chưa có Liên minh HTX của ${province}, nên chưa biết gửi hồ sơ tới đâu. Hãy báo Ban Tổ chức cán bộ.`,
+  },
+  en: {
+    title: "New nomination",
+    lead: "Choose an award. After that only a name is needed; everything is kept, and you can go on at any time.",
+    openUntil: (day: string) => `Takes nominations until the end of ${day}`,
+    notNow: "Seasons that do not take nominations now",
+    hindered: "Your organisation can nominate nobody any more",
+    unpledged: (year: number) => `Not registered for ${year}`,
+    register: "Register",
+    keptUnpledged: "This dossier is kept, but can only be submitted once the pledge is signed.",
+    none: "No season takes nominations at present",
+    noneNext:
+      "The provincial alliance will tell you of a new one. Your earlier dossiers are still in the list.",
+    forKinds: {
+      collective: "For collectives",
+      individual: "For individuals",
+      both: "For collectives or individuals",
+    },
+    nomineeTitle: "Who is nominated?",
+    nomineeLead: "After this step the dossier exists and is kept. It is not sent to anybody yet.",
+    who: "Nominee",
+    wholeUnit: (name: string | undefined) =>
+      name === undefined ? "The whole body" : `The whole body: ${name}`,
+    team: "A team within it",
+    teamName: "Name of the team",
+    teamHint: "For example: Production team 2, Pô Kô cooperative",
+    person: "One person",
+    personName: "Full name",
+    personHint: "As it shall be printed. For example: Nguyễn Thị Hoa",
+    position: "Position and workplace",
+    positionHint: "For example: Director of the Pô Kô cooperative",
+    organisation: "You nominate on behalf of",
+    papers: "Papers needed",
+    drawn:
+      "Achievement report and submission letter are made of your answers to a few questions; the head of the unit only confirms them.",
+    scored: "Points are typed on a page, by the criteria of the cluster.",
+    papersHint:
+      "These are yours to bring. A clear photograph by telephone will do, and they can be sent one at a time.",
+    extraPapers: "If there are any:",
+    act: "Create the dossier",
+    otherAward: "Choose another award",
+    many: "Many people? Send one spreadsheet",
+    chooseWho: "Choose who is nominated",
+    nameMissing: "Give the name as it shall be printed. For example: Nguyễn Thị Hoa",
+    nameLong: "The name is longer than 200 letters; write it shorter",
+    positionMissing: "Give position and workplace. For example: Director of the Pô Kô cooperative",
+    noAlliance: (province: string) =>
+      `The registry has no alliance for ${province}, so it is not known where to send the dossier. Please tell the appraisal desk.`,
+  },
+});
+
+const obstacleWords = catalogue({
+  vi: {
+    notOpen: (day: string) => `Đợt xét này chưa mở; nhận hồ sơ từ ${day}.`,
+    closed: (day: string) =>
+      `Đợt xét này đã hết hạn nhận hồ sơ ngày ${day}. Hãy chọn đợt khác hoặc hỏi Liên minh HTX tỉnh.`,
+    campaign:
+      "Phong trào thi đua của đợt này không còn hiệu lực, nên không đề nghị khen thưởng được.",
+    campaignSince: (day: string) =>
+      `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, nên không đề nghị khen thưởng được.`,
+    notOffered: "Đợt xét này không xét hình thức khen thưởng đã chọn.",
+    notForCollective: "Hình thức này chỉ dành cho cá nhân. Hãy chọn “Một cá nhân”.",
+    notForIndividual: "Hình thức này chỉ dành cho tập thể. Hãy chọn tập thể.",
+    grantedBefore: (year: number) =>
+      `Người này đã được tặng năm ${year}; Kỷ niệm chương chỉ tặng một lần. Nếu là người khác cùng tên, hãy ghi thêm tên đệm hoặc năm sinh.`,
+    yearsMissing: (award: string, years: string) =>
+      `Danh hiệu này cần ba năm liền là ${award}; trong sổ còn thiếu năm ${years}. Nếu người này đã được tặng, xin gọi Ban Tổ chức cán bộ để ghi bổ sung vào sổ, rồi làm tiếp.`,
+    meritPutForward: (award: string) =>
+      `Trong đợt này đã có đề nghị ${award} cho cùng đối tượng; mỗi thành tích chỉ được tặng một bằng khen. Muốn đổi hình thức, hãy rút đề nghị kia trước.`,
+    ended: (day: string) =>
+      `Theo danh bạ, đơn vị này chỉ hoạt động đến ${day}, nên không đề nghị khen thưởng được nữa. Nếu có đơn vị kế thừa, hãy lập đề nghị thay mặt đơn vị đó. Nếu danh bạ ghi sai, hãy báo Liên minh hợp tác xã tỉnh hoặc Ban Tổ chức cán bộ. Hồ sơ đã lập được giữ nguyên.`,
+    unconfirmed: (province: string) =>
+      `Liên minh hợp tác xã ${province} chưa xác nhận hợp tác xã của ông/bà. Hồ sơ được giữ nguyên; khi có trả lời, ông/bà nhận được thư và nộp được ngay.`,
+    factsUnconfirmed: (facts: string) =>
+      `Hợp tác xã chưa xác nhận: ${facts}. Người lập hồ sơ gửi hợp tác xã xác nhận ở trang hồ sơ; xác nhận đủ thì nộp được.`,
+    notPledged: (year: number, until: string) =>
+      `Đơn vị chưa ký giao ước thi đua năm ${year}, nên chưa đề nghị được cờ và danh hiệu thi đua của năm. Đăng ký mất vài phút, hạn đến hết ${until}: mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”.`,
+    notPledgedLate: (year: number) =>
+      `Đơn vị được đăng ký thi đua năm ${year} muộn nhưng chưa ký giao ước. Mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”; ký xong thì đề nghị được ngay.`,
+    neverPledged: (year: number, until: string) =>
+      `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không đề nghị được cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
+    awardRevoked: (line: string, decision: string) =>
+      `“${line}” đã bị thu hồi theo Quyết định số ${decision}. Hãy bỏ dòng này ở phần “Tên và khen thưởng đã có” của nội dung đề nghị, rồi nộp.`,
+    unitRefused:
+      "Đơn đăng ký hợp tác xã của ông/bà chưa được chấp nhận. Hãy xem lý do ở trang “Hồ sơ của tôi”, sửa thông tin rồi gửi lại đơn. Hồ sơ được giữ nguyên.",
+  },
+  en: {
+    notOpen: (day: string) => `This season is not open yet; it takes nominations from ${day}.`,
+    closed: (day: string) =>
+      `This season closed on ${day}. Choose another, or ask the provincial alliance.`,
+    campaign: "The campaign of this season is not in force, so nobody can be nominated.",
+    campaignSince: (day: string) =>
+      `The campaign of this season ended on ${day}, so nobody can be nominated.`,
+    notOffered: "This season does not consider the chosen award.",
+    notForCollective: "This award is for individuals only. Choose “One person”.",
+    notForIndividual: "This award is for collectives only. Choose a collective.",
+    grantedBefore: (year: number) =>
+      `This person received it in ${year}; the medal is granted once. If it is somebody else of the same name, add a middle name or the year of birth.`,
+    yearsMissing: (award: string, years: string) =>
+      `This title asks for three years running as ${award}; ${years} ${years.includes(",") ? "are" : "is"} not on record. If it was granted, phone the appraisal desk, which has it added, and go on then.`,
+    meritPutForward: (award: string) =>
+      `In this season the same nominee is put forward for ${award} already, and one achievement gets one certificate. To change the award, withdraw the other nomination first.`,
+    ended: (day: string) =>
+      `According to the registry this body existed until ${day}, so it cannot nominate any more. If another body took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or the appraisal desk. Dossiers that exist are kept.`,
+    unconfirmed: (province: string) =>
+      `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is kept; a mail tells you as soon as you can submit it.`,
+    factsUnconfirmed: (facts: string) =>
+      `The cooperative has not confirmed: ${facts}. Ask it on the page of the nomination; once everything is confirmed, it can be submitted.`,
+    notPledged: (year: number, until: string) =>
+      `Your unit has not signed the pledge for ${year}, so it cannot nominate for the flag or a title of the year yet. It takes a few minutes, until the end of ${until}: open “My nominations” and press “Register”.`,
+    notPledgedLate: (year: number) =>
+      `Your unit may register late for ${year} and has not signed the pledge. Open “My nominations” and press “Register”; then you can nominate at once.`,
+    neverPledged: (year: number, until: string) =>
+      `Your unit did not sign the pledge for ${year}, and registration ended on ${until}, so it cannot nominate for the flag or a title of the year. If there is a good reason, phone the appraisal desk, which can admit it late. Certificates of merit and the medal are open to you.`,
+    awardRevoked: (line, decision) =>
+      `“${line}” was revoked by decision ${decision}. Please take this line out of the earlier awards, then submit.`,
+    unitRefused:
+      "The request to list your cooperative was not accepted. See the reason under “My nominations”, correct the request and send it again. Your dossier is kept.",
+  },
+});
+
+/** Why somebody cannot be nominated, and what can be done instead. */
+export const obstacleSentence = (obstacle: Obstacle, language: Language): string => {
+  const said = obstacleWords[language];
+  switch (obstacle.kind) {
+    case "season-not-open":
+      return said.notOpen(shortDate(obstacle.opens));
+    case "season-closed":
+      return said.closed(shortDate(obstacle.closes));
+    case "campaign-not-in-force":
+      return obstacle.until === undefined
+        ? said.campaign
+        : said.campaignSince(shortDate(obstacle.until));
+    case "award-not-offered":
+      return said.notOffered;
+    case "award-not-for-kind":
+      return obstacle.nominee === "collective" ? said.notForCollective : said.notForIndividual;
+    case "granted-before":
+      return said.grantedBefore(obstacle.year);
+    case "years-missing":
+      return said.yearsMissing(awardTitle(obstacle.award, language), obstacle.years.join(", "));
+    case "award-revoked":
+      return said.awardRevoked(obstacle.line, obstacle.decision);
+    case "merit-put-forward":
+      return said.meritPutForward(awardOf(obstacle.award).name[language]);
+    case "unit-ended":
+      return said.ended(shortDate(obstacle.until));
+    case "not-pledged": {
+      const { year, until } = obstacle.year;
+      if (obstacle.state === "late") return said.notPledgedLate(year);
+      return said[obstacle.state === "open" ? "notPledged" : "neverPledged"](
+        year,
+        shortDate(until),
+      );
+    }
+    case "facts-unconfirmed":
+      return said.factsUnconfirmed(
+        obstacle.facts.map((name) => writingWords[language].facts[name]).join(", "),
+      );
+    case "unit-unconfirmed":
+      return obstacle.refused ? said.unitRefused : said.unconfirmed(obstacle.province);
+  }
+};

@@ -1,0 +1,27 @@
+import { catalogue } from "../platform/messages/catalogue.ts";
+
+/** What the officer of a cooperative reads that asked to be on record and is not yet. */
+export const unlistedWords = catalogue({
+  vi: {
+    waiting: (unit: string) => `${unit} đang chờ xác nhận`,
+    who: (province: string, since: string, due: string) =>
+      `Liên minh hợp tác xã ${province} đã nhận đơn ngày ${since}, thường trả lời trước ${due}. Ông/bà nhận được thư ngay khi có trả lời.`,
+    meanwhile: "Trong lúc chờ, ông/bà soạn hồ sơ và gửi giấy tờ được; nộp được sau khi xác nhận.",
+    refused: (unit: string) => `${unit} chưa được xác nhận`,
+    why: (by: string, reason: string) => `${by} trả lời: ${reason}`,
+    kept: "Hồ sơ đã soạn vẫn được giữ. Hãy sửa thông tin rồi gửi lại đơn.",
+    again: "Sửa và gửi lại đơn",
+    change: "Sửa thông tin đã gửi",
+  },
+  en: {
+    waiting: (unit: string) => `${unit} waits to be confirmed`,
+    who: (province: string, since: string, due: string) =>
+      `The cooperative alliance of ${province} got your request on ${since}, and usually answers by ${due}. A mail tells you at once.`,
+    meanwhile: "Meanwhile you can draft and send papers; you can submit once it is confirmed.",
+    refused: (unit: string) => `${unit} was not confirmed`,
+    why: (by: string, reason: string) => `${by} answered: ${reason}`,
+    kept: "What you drafted is kept. Correct the request and send it again.",
+    again: "Correct the request and send it again",
+    change: "Change what you sent",
+  },
+});

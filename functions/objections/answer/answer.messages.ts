@@ -1,0 +1,60 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the page on which the desk answers objections. */
+export const answerWords = catalogue({
+  vi: {
+    title: "Trả lời ý kiến phản đối",
+    lead: "Hồ sơ tạm dừng cho đến khi mọi ý kiến được trả lời. Người gửi nhận câu trả lời qua thư điện tử.",
+    none: "Không còn ý kiến nào chờ trả lời",
+    noneNext: "Hồ sơ được xét tiếp, trừ khi còn tạm dừng vì việc khác.",
+    foundedNext:
+      "Nếu ý kiến có cơ sở, hãy trả lại hoặc không chấp thuận hồ sơ ở bước thẩm định, hoặc tạm dừng để xác minh.",
+    waiting: (count: number) => `${count} ý kiến chờ trả lời`,
+    from: (name: string, email: string, at: string) => `${name}, ${email}, gửi lúc ${at}`,
+    secret: "Chỉ Ban Tổ chức cán bộ đọc được tên và địa chỉ thư này.",
+    finding: "Kết quả xem xét",
+    vagueHint:
+      "Trả lời được ngay: để trống ô dưới thì hệ thống viết câu trả lời. Nội dung ý kiến không hiện cho ai khác.",
+    openHint: "Đơn vị, người thẩm định và người bỏ phiếu đọc được ý kiến cùng câu trả lời.",
+    answer: "Trả lời",
+    answerHint: "Đã xem xét những gì, ở đâu, kết quả ra sao. Gửi rồi thì không sửa được.",
+    all: (count: number) => `Trả lời như vậy cho cả ${count} ý kiến đang chờ`,
+    act: "Gửi câu trả lời",
+    back: "Về hồ sơ",
+    answered: "Đã trả lời",
+    vague:
+      "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
+    errors: {
+      finding: "Chọn kết quả xem xét",
+      answer: "Ghi câu trả lời, từ 10 đến 2000 ký tự",
+    },
+  },
+  en: {
+    title: "Answer objections",
+    lead: "The nomination rests until every objection is answered. Whoever objected gets the answer by mail.",
+    none: "No objection waits for an answer",
+    noneNext: "The nomination goes on, unless it rests for another reason.",
+    foundedNext:
+      "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is looked into.",
+    waiting: (count: number) => (count === 1 ? "One objection waits" : `${count} objections wait`),
+    from: (name: string, email: string, at: string) => `${name}, ${email}, ${at}`,
+    secret: "Only the appraisal desk can read this name and address.",
+    finding: "What you found",
+    vagueHint:
+      "Answered at a look: leave the next field empty and the answer is written for you. Nobody else sees what was objected.",
+    openHint: "The unit, the appraisers and the voters can read the objection with its answer.",
+    answer: "Answer",
+    answerHint:
+      "What you looked into, where, and what came of it. Once sent, it cannot be changed.",
+    all: (count: number) => `Answer all ${count} that wait like this`,
+    act: "Send the answer",
+    back: "Back to the nomination",
+    answered: "Answered",
+    vague:
+      "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
+    errors: {
+      finding: "Choose what you found",
+      answer: "Write the answer, in 10 to 2000 characters",
+    },
+  },
+});

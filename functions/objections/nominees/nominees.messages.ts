@@ -1,0 +1,29 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the public list of who is nominated. */
+export const nomineesWords = catalogue({
+  vi: {
+    title: "Danh sách đề nghị khen thưởng đang lấy ý kiến",
+    lead: "Trước khi Hội đồng bỏ phiếu, tên các tập thể, cá nhân được đề nghị được công khai ở đây. Nếu biết điều gì không đúng, ông/bà gửi ý kiến đến hết ngày ghi ở từng dòng và được trả lời bằng văn bản.",
+    none: "Hiện không có đề nghị nào đang lấy ý kiến.",
+    name: "Được đề nghị",
+    award: "Hình thức khen thưởng",
+    province: "Tỉnh, thành phố",
+    until: "Nhận ý kiến đến hết ngày",
+    object: "Gửi ý kiến",
+    more: "Xem tiếp",
+    first: "Về đầu danh sách",
+  },
+  en: {
+    title: "Nominees on whom you can comment",
+    lead: "Before the council votes, the collectives and people nominated are published here. If you know that something is wrong, say so until the end of the day in their row; you get a written answer.",
+    none: "Nobody is published at present.",
+    name: "Nominated",
+    award: "Award",
+    province: "Province or city",
+    until: "Until the end of",
+    object: "Object",
+    more: "Show more",
+    first: "Back to the beginning",
+  },
+});

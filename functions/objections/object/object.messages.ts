@@ -1,0 +1,71 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the form by which anybody objects to a nominee. */
+export const objectWords = catalogue({
+  vi: {
+    title: "Gửi ý kiến về một đề nghị khen thưởng",
+    lead: (until: string) =>
+      `Nhận ý kiến đến hết ${until}. Việc xét khen thưởng tạm dừng cho đến khi ý kiến được trả lời.`,
+    nominee: "Được đề nghị",
+    unit: "Đơn vị",
+    award: "Hình thức khen thưởng",
+    what: "Điều gì không đúng?",
+    whatHint:
+      "Nêu sự việc, nơi, thời gian. Ví dụ: năm 2021 hợp tác xã còn nợ lương 12 người lao động. Xin đừng ghi tên ông/bà ở đây.",
+    evidence: "Kiểm tra điều đó ở đâu?",
+    evidenceHint: "Ví dụ: số văn bản, cơ quan đang giữ hồ sơ, bài báo.",
+    name: "Họ và tên của ông/bà",
+    email: "Thư điện tử của ông/bà",
+    emailHint: "Một mã được gửi đến địa chỉ này. Câu trả lời cũng đến đó.",
+    seen: "Chỉ Ban Tổ chức cán bộ biết tên và địa chỉ thư của ông/bà. Đơn vị được đề nghị, người thẩm định và người bỏ phiếu đọc được nội dung ý kiến cùng câu trả lời.",
+    act: "Nhận mã để gửi",
+    back: "Về danh sách",
+    sentTitle: "Ý kiến đã được gửi",
+    sent: "Ban Tổ chức cán bộ trả lời bằng văn bản, qua thư điện tử của ông/bà. Ông/bà không cần làm gì thêm.",
+    stoodTitle: "Ông/bà đã gửi ý kiến về đề nghị này",
+    stood:
+      "Mỗi người gửi một lần. Ý kiến trước vẫn được giữ; ý kiến vừa điền không được gửi. Muốn bổ sung, xin gọi Ban Tổ chức cán bộ.",
+    overTitle: "Đề nghị này không nhận ý kiến",
+    over: "Thời gian lấy ý kiến đã hết, hoặc đề nghị không còn được xét. Chưa có gì được gửi đi.",
+    errors: {
+      what: "Ghi điều không đúng, từ 10 đến 2000 ký tự",
+      evidence: "Ghi ngắn hơn, tối đa 1000 ký tự",
+      name: "Ghi họ và tên, từ 3 đến 120 ký tự",
+      email: "Ghi đủ địa chỉ thư, ví dụ: lan.nguyen@gmail.com",
+      busy: "Vừa có rất nhiều ý kiến, nên ý kiến này chưa được gửi. Những gì đã điền còn ở dưới; xin thử lại sau một giờ",
+    },
+  },
+  en: {
+    title: "Object to a nomination",
+    lead: (until: string) =>
+      `You can object until the end of ${until}. The nomination rests until you are answered.`,
+    nominee: "Nominated",
+    unit: "Unit",
+    award: "Award",
+    what: "What is wrong?",
+    whatHint:
+      "Say what happened, where and when. For example: in 2021 the cooperative owed wages to 12 workers. Please do not give your name here.",
+    evidence: "Where can that be checked?",
+    evidenceHint: "For example: the number of a document, an office that has the file, an article.",
+    name: "Your name",
+    email: "Your mail address",
+    emailHint: "A code is sent to it. The answer comes there, too.",
+    seen: "Only the appraisal desk learns your name and address. The unit, the appraisers and the voters can read your objection with its answer.",
+    act: "Get a code to send it",
+    back: "Back to the list",
+    sentTitle: "Your objection was sent",
+    sent: "The appraisal desk answers in writing, by mail. There is nothing more for you to do.",
+    stoodTitle: "You have objected to this nomination before",
+    stood:
+      "Everybody can do so once. Your earlier objection stands; what you have just filled in was not sent. To add something, please phone the appraisal desk.",
+    overTitle: "Nobody can object to this nomination",
+    over: "The time for it is over, or the nomination has ended. Nothing was sent.",
+    errors: {
+      what: "Say what is wrong, in 10 to 2000 characters",
+      evidence: "Make this shorter, at most 1000 characters",
+      name: "Give your name, 3 to 120 characters",
+      email: "Give the whole mail address, for example lan.nguyen@gmail.com",
+      busy: "There have just been very many objections, so yours was not sent. What you filled in is below; try again in an hour",
+    },
+  },
+});

@@ -1,0 +1,69 @@
+import type { Child } from "hono/jsx";
+import type { Thumbnail } from "../../../schemas/dossier.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { kitWords } from "../messages/kit.messages.ts";
+
+type Props = {
+  readonly language: Language;
+  /** The anchor of the row. */
+  readonly id?: string;
+  readonly name: string;
+  readonly href: string;
+  /** What the file is in the dossier: "Báo cáo thành tích". */
+  readonly slot?: string | undefined;
+  readonly bytes: number;
+  readonly pages?: number | undefined;
+  readonly version?: number | undefined;
+  readonly thumbnail?: Thumbnail | undefined;
+  /** A refusal, a warning or a form that belongs to this file. */
+  readonly children?: Child;
+};
+
+/** One file of a dossier; put rows into `FileList`. */
+export const FileRow = ({
+  language,
+  id,
+  name,
+  href,
+  slot,
+  bytes,
+  pages,
+  version,
+  thumbnail,
+  children,
+}: Props) => {
+  const words = kitWords[language];
+  const facts = [
+    fileSize(bytes, language),
+    pages === undefined ? undefined : words.pages(pages),
+    version === undefined ? undefined : words.version(version),
+  ].filter((fact) => fact !== undefined);
+  return (
+    <li class="file" id={id}>
+      {thumbnail && (
+        // The link beside it has the same target and carries the name.
+        <a class="thumbnail" href={href} tabindex={-1} aria-hidden="true">
+          <img src={thumbnail.url} width={thumbnail.width} height={thumbnail.height} alt="" />
+        </a>
+      )}
+      <div class="file-what">
+        {slot !== undefined && <span class="slot">{slot}</span>}
+        <a href={href}>{name}</a>
+        <span class="facts">{facts.join(" · ")}</span>
+      </div>
+      {children !== undefined && <div class="file-more">{children}</div>}
+    </li>
+  );
+};
+
+/** `12 KB`, or with the language's own decimal mark, `1,4 MB`. */
+const fileSize = (bytes: number, language: Language): string => {
+  if (bytes < 1024 * 1024) return `${Math.max(1, Math.round(bytes / 1024))} KB`;
+  const megabytes = (Math.round((bytes / 1024 / 1024) * 10) / 10).toString();
+  return `${language === "vi" ? megabytes.replace(".", ",") : megabytes} MB`;
+};
+
+/** Holds `FileRow`s. */
+export const FileList = ({ children }: { readonly children?: Child }) => (
+  <ul class="files">{children}</ul>
+);

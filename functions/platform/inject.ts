@@ -1,0 +1,43 @@
+import type { World } from "../ports/deps.ts";
+import { once } from "./once.ts";
+
+/** Creates one named dependency on first use, so that loading a module reads no environment. */
+export type Provider<Name extends keyof World = keyof World> = {
+  readonly name: Name;
+  readonly get: () => World[Name];
+};
+
+/** The part of `Deps` that a list of providers supplies. */
+export type DepsFrom<Providers extends readonly Provider[]> = Pick<
+  World,
+  Providers[number]["name"]
+>;
+
+/** Declares how a dependency is created. The instance is shared by later invocations. */
+export const provide = <Name extends keyof World>(
+  name: Name,
+  create: () => NoInfer<World[Name]>,
+): Provider<Name> => ({ name, get: once(create) });
+
+/**
+ * Binds a use case to its dependencies. A handler names them once, in the list of providers.
+ *
+ * @example
+ * const dependencies = [providers.clock, providers.links];
+ * const showLink = (deps: DepsFrom<typeof dependencies>) => async (request: PageRequest) => …;
+ * export const handler = page({ name: "show-link", for: "link", run: inject(dependencies, showLink) });
+ */
+export const inject =
+  <Providers extends readonly Provider[], Input, Output>(
+    providers: Providers,
+    useCase: (deps: DepsFrom<Providers>) => (input: Input) => Output,
+  ) =>
+  (input: Input): Output =>
+    useCase(resolve(providers))(input);
+
+/** Creates the dependencies in a list of providers and returns them by name. */
+export const resolve = <Providers extends readonly Provider[]>(
+  providers: Providers,
+): DepsFrom<Providers> =>
+  // @ts-expect-error -- `Object.fromEntries` loses the type of each entry.
+  Object.fromEntries(providers.map(({ name, get }) => [name, get()]));

@@ -1,0 +1,49 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the page that sets up a cluster for a year. */
+export const clusterWords = catalogue({
+  vi: {
+    title: (year: number) => `Cụm thi đua năm ${year}`,
+    lead: "Các liên minh tỉnh cùng cụm bình xét và bỏ phiếu với nhau trong năm. Phiên đã mở giữ nguyên thành viên của mình.",
+    name: "Tên cụm",
+    nameHint: "Ví dụ: Cụm thi đua 5 tỉnh Tây Nguyên.",
+    members: "Thành viên",
+    leader: "Cụm trưởng",
+    deputy: "Cụm phó",
+    choose: "",
+    act: "Lưu cụm thi đua",
+    back: "Về danh bạ",
+    errors: {
+      name: () => "Ghi tên cụm, tối đa 200 ký tự",
+      taken: () => "Trong năm này đã có cụm tên như vậy",
+      members: () => "Chọn ít nhất hai thành viên",
+      voted: () =>
+        "Cụm đã mở phiên bình xét trong năm này, nên thành viên, cụm trưởng và cụm phó giữ nguyên đến hết năm. Tên cụm thì vẫn sửa được",
+      elsewhere: (names: string) => `Đã thuộc cụm khác trong năm này: ${names}`,
+      leader: () => "Chọn cụm trưởng trong số các thành viên",
+      deputy: () => "Cụm phó phải là một thành viên khác cụm trưởng",
+    },
+  },
+  en: {
+    title: (year: number) => `Cluster of ${year}`,
+    lead: "The provincial alliances of a cluster vote together in that year. A session that is open keeps its members.",
+    name: "Name",
+    nameHint: "For example: Cụm thi đua 5 tỉnh Tây Nguyên.",
+    members: "Members",
+    leader: "Leader",
+    deputy: "Deputy",
+    choose: "",
+    act: "Save the cluster",
+    back: "Back to the registry",
+    errors: {
+      name: () => "Name the cluster, at most 200 characters",
+      taken: () => "There is a cluster of this name in the year",
+      members: () => "Choose at least two members",
+      voted: () =>
+        "The cluster has opened a vote this year, so its members, leader and deputy stay until the year is over. Its name can be corrected",
+      elsewhere: (names: string) => `In another cluster of the year: ${names}`,
+      leader: () => "Choose one of the members as the leader",
+      deputy: () => "The deputy has to be a member, and not the leader",
+    },
+  },
+});

@@ -1,0 +1,129 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the log of roles. */
+export const seatLogWords = catalogue({
+  vi: {
+    title: "Nhật ký vai trò",
+    lead: "Mọi lần thay người giữ vai trò, mọi đề nghị và mọi lần nạp tệp danh bạ. Mỗi dòng gắn với dòng trước bằng mã băm, nên không ai sửa hay xóa được mà không bị phát hiện.",
+    latest: (shown: number, all: number) => `${shown} việc gần nhất trong ${all} việc đã ghi.`,
+    end: "Mã băm cuối",
+    none: "Chưa có gì được ghi.",
+    back: "Về danh bạ",
+    kinds: {
+      begun: "Bắt đầu ghi nhật ký",
+      loaded: "Người vận hành hệ thống nạp tệp danh bạ",
+      proposed: "Đề nghị thay người giữ vai trò quyết định",
+      refused: "Không đồng ý thay người",
+      passed: "Vai trò đã chuyển",
+      "passkeys-removed": "Đã gỡ khóa truy cập bị mất",
+      ended: "Thôi giữ vai trò, chưa có người thay",
+      appointed: "Ghi thêm người giữ vai trò",
+      added: "Thêm vào danh bạ",
+      corrected: "Sửa trong danh bạ",
+      listed: "Ghi danh sách hợp tác xã từ bảng tính",
+      merged: "Sáp nhập liên minh",
+      unmerged: "Hủy việc sáp nhập liên minh trước ngày đã định",
+      regulated: "Đã đồng ý quy định mới về bỏ phiếu",
+      withdrawn: "Rút quy định về bỏ phiếu trước khi có hiệu lực",
+    },
+    regulationKinds: {
+      proposed: "Đề nghị quy định mới về bỏ phiếu",
+      refused: "Không đồng ý quy định mới về bỏ phiếu",
+    },
+    endingKinds: {
+      proposed: "Đề nghị ghi một người thôi giữ vai trò",
+      refused: "Không đồng ý ghi một người thôi giữ vai trò",
+    },
+    unmergerKinds: {
+      proposed: "Đề nghị hủy việc sáp nhập liên minh",
+      refused: "Không đồng ý hủy việc sáp nhập liên minh",
+    },
+    mergerKinds: {
+      proposed: "Đề nghị sáp nhập liên minh",
+      refused: "Không đồng ý sáp nhập liên minh",
+    },
+    recordKinds: {
+      proposed: "Đề nghị sửa tên, địa chỉ thư",
+      refused: "Không đồng ý sửa tên, địa chỉ thư",
+    },
+    passkeyKinds: {
+      proposed: "Xin gỡ khóa truy cập bị mất",
+      refused: "Không đồng ý gỡ khóa truy cập",
+    },
+    passkeys: (role: string, organisation: string, name: string) =>
+      `${role}, ${organisation}: ${name}. Người giữ vai trò không thay đổi.`,
+    ended: (role: string, organisation: string, name: string, until: string) =>
+      `${role}, ${organisation}: ${name}, đến hết ngày ${until}.`,
+    change: (role: string, organisation: string, from: string | undefined, to: string) =>
+      `${role}, ${organisation}: ${from === undefined ? to : `từ ${from} sang ${to}`}`,
+    listed: (provinces: string, added: string, corrected: string, ended: string) =>
+      `${provinces}: ${added} đơn vị mới, ${corrected} được sửa, ${ended} ngừng hoạt động.`,
+    reason: (reason: string) => `Lý do: ${reason}`,
+    proposedBy: (name: string) => `Người đề nghị: ${name}`,
+    loaded: (roles: string, people: string) => `${roles} vai trò, ${people} người.`,
+    deciding: "Vai trò quyết định được ghi trong tệp:",
+    held: (role: string, person: string) => `${role}: ${person}`,
+  },
+  en: {
+    title: "Log of roles",
+    lead: "Every change of who holds a role, every proposal, and every registry file that was loaded. Each line is bound to the one before by its hash, so nobody can change or remove one unnoticed.",
+    latest: (shown: number, all: number) => `The last ${shown} of ${all} entries.`,
+    end: "Last hash",
+    none: "Nothing has been recorded yet.",
+    back: "Back to the registry",
+    kinds: {
+      begun: "The log begins",
+      loaded: "Whoever runs the system loaded a registry file",
+      proposed: "Proposal: another holder for a role that decides",
+      refused: "Not agreed",
+      passed: "The role has passed",
+      "passkeys-removed": "Lost passkeys were removed",
+      ended: "Somebody left a role, and nobody follows",
+      appointed: "Somebody got a role",
+      added: "Added to the registry",
+      corrected: "Corrected in the registry",
+      listed: "A list of cooperatives came as a spreadsheet",
+      merged: "Alliances merge",
+      unmerged: "A merger of alliances was taken back before its day",
+      regulated: "Agreed: a new rule of votes",
+      withdrawn: "A rule of votes was withdrawn before it was in force",
+    },
+    regulationKinds: {
+      proposed: "Proposal: a new rule of votes",
+      refused: "Not agreed to a new rule of votes",
+    },
+    endingKinds: {
+      proposed: "Proposal: somebody leaves a role",
+      refused: "Not agreed that somebody leaves a role",
+    },
+    unmergerKinds: {
+      proposed: "Proposal: take a merger back",
+      refused: "Not agreed to take the merger back",
+    },
+    mergerKinds: {
+      proposed: "Proposal: merge alliances",
+      refused: "Not agreed to merge alliances",
+    },
+    recordKinds: {
+      proposed: "Proposal: correct a name or mail address",
+      refused: "Not agreed to correct a name or mail address",
+    },
+    passkeyKinds: {
+      proposed: "Asked: remove lost passkeys",
+      refused: "Not agreed to remove passkeys",
+    },
+    passkeys: (role: string, organisation: string, name: string) =>
+      `${role}, ${organisation}: ${name}. The holder of the role stays.`,
+    ended: (role: string, organisation: string, name: string, until: string) =>
+      `${role}, ${organisation}: ${name}, until ${until}.`,
+    change: (role: string, organisation: string, from: string | undefined, to: string) =>
+      `${role}, ${organisation}: ${from === undefined ? to : `from ${from} to ${to}`}`,
+    listed: (provinces: string, added: string, corrected: string, ended: string) =>
+      `${provinces}: ${added} new units, ${corrected} corrected, ${ended} ended.`,
+    reason: (reason: string) => `Reason: ${reason}`,
+    proposedBy: (name: string) => `Proposed by: ${name}`,
+    loaded: (roles: string, people: string) => `${roles} roles, ${people} people.`,
+    deciding: "Roles that decide, as the file has them:",
+    held: (role: string, person: string) => `${role}: ${person}`,
+  },
+});

@@ -1,0 +1,68 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the page on which somebody keeps the own passkeys. */
+export const ownPasskeysWords = catalogue({
+  vi: {
+    title: "Khóa truy cập của tôi",
+    lead: "Khóa truy cập là vân tay, khuôn mặt, mã mở máy hoặc khóa USB của ông/bà. Có khóa thì không ai ký quyết định hay đồng ý thay người giữ vai trò quyết định thay ông/bà được, dù mở được hộp thư. Không có khóa, mọi việc vẫn làm bằng đường dẫn trong thư như trước.",
+    own: "Khóa đang có",
+    none: "Ông/bà chưa có khóa nào. Nếu trước đây đã thêm mà nay không thấy ở đây, xin thêm lại.",
+    since: (day: string) => `thêm ngày ${day}`,
+    remove: "Gỡ khóa này",
+    byAnother: "Để gỡ, trình duyệt hỏi một khóa khác của ông/bà.",
+    addTitle: "Thêm khóa",
+    addMore: "Nên có hai khóa ở hai thiết bị: mất một khóa thì vẫn còn khóa kia.",
+    addWithOld: "Trình duyệt hỏi khóa đang có trước, rồi tạo khóa mới.",
+    name: "Tên của khóa",
+    nameHint: "Ví dụ: điện thoại của tôi.",
+    add: "Thêm khóa",
+    noScript: "Trình duyệt này đang chặn mã lệnh nên không thêm được khóa.",
+    lostTitle: "Mất hết khóa?",
+    lost: "Một người thứ hai phải đồng ý gỡ: người khác cùng vai trò hoặc quản trị danh bạ. Người đó được gửi thư và sẽ hỏi trực tiếp ông/bà.",
+    reason: "Lý do",
+    reasonHint: "Ví dụ: mất điện thoại ngày 12/10.",
+    ask: "Nhờ gỡ mọi khóa",
+    nobody: "Ngoài ông/bà không còn ai có quyền đồng ý. Xin gọi số điện thoại ở cuối trang.",
+    said: {
+      added: "Đã thêm khóa",
+      removed: "Đã gỡ khóa",
+      asked: "Đã gửi thư cho những người có quyền đồng ý; các khóa chưa bị gỡ",
+    },
+    errors: {
+      name: "Ghi tên của khóa, tối đa 60 ký tự",
+      reason: "Ghi lý do, từ 5 đến 500 ký tự",
+    },
+  },
+  en: {
+    title: "My passkeys",
+    lead: "A passkey is your fingerprint, face, screen lock or USB key. With one, nobody can sign a decision or agree to another holder of a deciding role in your place, even with your mailbox open. Without one, everything works by mailed links as before.",
+    own: "What you have",
+    none: "You have no passkey yet. If you added one before and do not see it here, please add it anew.",
+    since: (day: string) => `added on ${day}`,
+    remove: "Remove this passkey",
+    byAnother: "To remove one, your browser asks for another one of yours.",
+    addTitle: "Add a passkey",
+    addMore: "Have two on two devices: if one is lost, the other is left.",
+    addWithOld: "Your browser asks for one that you have, then makes the new one.",
+    name: "What to call it",
+    nameHint: "For example: my phone.",
+    add: "Add a passkey",
+    noScript: "This browser blocks scripts, so it cannot add a passkey.",
+    lostTitle: "Lost them all?",
+    lost: "A second person has to agree to remove them: another holder of your role or an administrator. They are mailed and will ask you in person.",
+    reason: "Reason",
+    reasonHint: "For example: phone lost on 12 October.",
+    ask: "Ask to remove them all",
+    nobody:
+      "There is nobody besides you who may agree. Please call the number at the foot of the page.",
+    said: {
+      added: "The passkey was added",
+      removed: "The passkey was removed",
+      asked: "Those who may agree were mailed; nothing was removed yet",
+    },
+    errors: {
+      name: "Give it a name, at most 60 characters",
+      reason: "Give the reason, 5 to 500 characters",
+    },
+  },
+});

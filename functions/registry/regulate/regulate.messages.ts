@@ -1,0 +1,282 @@
+import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the pages on which a new rule of votes is entered, rehearsed and withdrawn. */
+export const regulateWords = catalogue({
+  vi: {
+    title: "Ghi quy định mới về bỏ phiếu",
+    hint: "Đổi tỷ lệ đồng ý, số người phải bỏ phiếu hoặc cách xử lý khi bằng phiếu, từ một ngày. Thử trên các phiên đã qua trước khi gửi đề nghị.",
+    lead: "Ghi văn bản và những gì nó thay đổi. Bước sau cho thấy kết quả nào của các phiên đã qua sẽ khác; lúc đó vẫn chưa có gì thay đổi.",
+    number: "Số, ký hiệu văn bản",
+    numberHint: "Ví dụ: 45/QĐ-LMHTXVN. Biên bản và quyết định trích dẫn đúng như ông/bà ghi.",
+    issuer: "Nơi ban hành",
+    issuerHint: "Ví dụ: Liên minh Hợp tác xã Việt Nam.",
+    from: "Ngày có hiệu lực",
+    fromHint: "Phiên mở từ ngày này trở đi theo quy định mới.",
+    note: "Đường dẫn hoặc ghi chú",
+    noteHint: "Nơi đọc được văn bản, hoặc nội dung chính. Người được hỏi ý kiến đọc dòng này.",
+    bodies: "Áp dụng cho phiên của",
+    bodyNames: { cluster: "Cụm thi đua", council: "Hội đồng Thi đua - Khen thưởng" },
+    awards: "Danh hiệu, hình thức khen thưởng",
+    today: (rule: string) => `Hiện nay: ${rule.toLocaleLowerCase("vi")}`,
+    changes: "Thay đổi",
+    passing: "Tỷ lệ đồng ý để đạt",
+    passingHint: "Cách tính người vắng mặt và người không được bỏ phiếu chọn ở dưới.",
+    same: "Giữ như hiện nay",
+    majority: "Trên một nửa",
+    percent: "Từ một tỷ lệ trở lên",
+    percentValue: "Phần trăm hoặc phân số",
+    percentHint: "Ví dụ: 85 hoặc 2/3",
+    quorum: "Số thành viên phải bỏ phiếu để phiên có giá trị",
+    quorumHint: (now: string) =>
+      `Hiện nay: ${now}. Ghi phân số hoặc phần trăm, ví dụ: 3/4 hoặc 75%. Để trống thì giữ như hiện nay.`,
+    needsQuorum: (share: string) =>
+      `Phiên có giá trị khi ít nhất ${share} số thành viên được bỏ phiếu đã bỏ phiếu.`,
+    rounds: "Khi bằng phiếu ở vị trí cuối cùng",
+    roundsHint: "Chỉ xảy ra khi số chỗ có hạn, như Cờ thi đua của cụm.",
+    again: "Bỏ phiếu lại một vòng, sau đó chủ tọa quyết định",
+    chair: "Chủ tọa quyết định ngay",
+    clusters: "Chỉ áp dụng cho các cụm",
+    clustersHint: "Không chọn cụm nào thì áp dụng cho mọi cụm.",
+    absent: "Thành viên vắng mặt",
+    absentOptions: {
+      counted: "Vẫn tính vào tổng số",
+      "left-out": "Không tính vào tổng số",
+    },
+    basis: "Thành viên cùng đơn vị hoặc cùng tỉnh với đối tượng",
+    basisOptions: {
+      "all-members": "Vẫn tính vào tổng số",
+      "without-recused": "Không tính vào tổng số",
+    },
+    ties: "Xếp hạng khi bằng phiếu",
+    tiesOptions: {
+      "by-score": "Điểm thẩm định cao hơn xếp trước",
+      "votes-only": "Không xét điểm thẩm định",
+    },
+    alliancePlaces: "Số cờ của cụm dành cho Liên minh HTX tỉnh",
+    alliancePlacesHint:
+      "Ví dụ: 1. Để trống cả hai ô thì giữ như hiện nay; ghi 0 vào cả hai ô thì không chia theo loại.",
+    cooperativePlaces: "Số cờ của cụm dành cho hợp tác xã",
+    cooperativePlacesHint:
+      "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
+    undivided: "Số cờ không chia theo loại.",
+    look: "Thử trên các phiên đã qua",
+    back: "Về danh bạ",
+    errors: {
+      number: () => "Ghi số, ký hiệu văn bản, tối đa 60 ký tự, ví dụ: 45/QĐ-LMHTXVN",
+      taken: (other: string) =>
+        `Văn bản mang số này đã có trong danh bạ (${other}); xin xem lại số, hoặc ghi số của văn bản sửa đổi`,
+      issuer: () => "Ghi nơi ban hành, từ 2 đến 200 ký tự",
+      from: () => "Ghi ngày đúng dạng, trong vòng năm năm tới, ví dụ: 01/01/2027",
+      past: () =>
+        "Ngày này đã qua, mà phiên đã mở giữ quy tắc cũ; hãy ghi hôm nay hoặc một ngày sau đó",
+      contradicts: (other: string) =>
+        `Cũng từ ngày này, văn bản ${other} quy định khác cho cùng danh hiệu; hãy sửa ngày hoặc nội dung`,
+      note: () => "Ghi đường dẫn hoặc ghi chú, từ 5 đến 500 ký tự",
+      bodies: () => "Chọn ít nhất một nơi bỏ phiếu",
+      awards: () => "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
+      passing: () =>
+        "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
+      percent: () =>
+        "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
+      clusters: () =>
+        "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
+      alliancePlaces: () =>
+        "Ghi số cờ cho Liên minh HTX tỉnh, ví dụ: 1. Chỉ dùng cho Cờ thi đua của cụm",
+      cooperativePlaces: () =>
+        "Ghi số cờ cho hợp tác xã, ví dụ: 2. Tổng số cờ không quá số thành viên của cụm",
+      quorum: () => "Ghi phân số không quá 1 hoặc phần trăm từ 1 đến 100, ví dụ: 3/4 hoặc 75%",
+    },
+    inForce: {
+      title: "Tỷ lệ phiếu đang áp dụng",
+      hint: "Tỷ lệ chưa xác nhận vẫn được dùng để kiểm phiếu, nhưng không in trong biên bản và quyết định. Để xác nhận hoặc thay đổi, hãy ghi văn bản quy định tỷ lệ đó. Cụm có quy định riêng thì theo quy định riêng.",
+      body: "Nơi bỏ phiếu",
+      passing: "Tỷ lệ",
+      source: "Căn cứ",
+      confirmed: "Đã xác nhận",
+      unconfirmed: "Chưa xác nhận",
+    },
+    rehearsal: {
+      title: "Thử quy định mới",
+      lead: "Chưa có gì thay đổi. Phiếu của các phiên đã qua được đếm lại theo quy định mới, chỉ để so sánh: kết quả đã công bố giữ nguyên.",
+      results: "So với các phiên đã qua",
+      same: (looked: number) =>
+        `Không có kết quả nào khác, trong ${looked} phiên đã đếm lại theo quy định này.`,
+      differ: (count: number, looked: number) =>
+        `${count} kết quả sẽ khác, trong ${looked} phiên đã đếm lại theo quy định này.`,
+      nothing:
+        "Chưa có phiên nào đã công bố về các danh hiệu này, nên chưa so sánh được với kết quả cũ.",
+      days: (first: string, last: string) =>
+        `Đã xem mọi phiên đã công bố, mở từ ${first} đến ${last}.`,
+      called: (titles: string) =>
+        `Đã gửi thư mời theo quy tắc cũ nên vẫn theo quy tắc cũ, dù mở khi quy định mới đã có hiệu lực: ${titles}. Muốn khác thì hủy phiên và mở lại sau khi có người đồng ý.`,
+      wanted: "Quy định sẽ gửi đi",
+      older: "Còn phiên cũ hơn chưa xem.",
+      more: "Xem tiếp các phiên cũ hơn",
+      session: "Phiên",
+      nominee: "Đối tượng",
+      then: "Kết quả khi đó",
+      now: "Theo quy định mới",
+      chair: "Chủ tọa quyết định",
+    },
+    second:
+      "Quy định chỉ có giá trị khi một người thứ hai đồng ý qua đường dẫn trong thư: một quản trị khác hoặc Ban Tổ chức cán bộ; nếu không có ai thì Chủ tịch hoặc Chủ tịch Hội đồng. Phiên đã gửi thư mời trước đó giữ quy tắc cũ.",
+    propose: "Gửi đề nghị",
+    edit: "Sửa lại",
+    alone: "Không còn ai có thể đồng ý",
+    aloneNext: `Cần một quản trị khác, Ban Tổ chức cán bộ, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.daysOfBeingNew} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
+    withdraw: {
+      agreed: "Đã được hai người đồng ý.",
+      waiting: "Đang chờ người thứ hai đồng ý; chưa có gì thay đổi.",
+      inForce: "Quy định đã có hiệu lực nên không rút được nữa",
+      inForceNext: "Muốn đổi lại, hãy ghi một quy định mới có ngày hiệu lực sau hôm nay.",
+      title: "Rút quy định trước khi có hiệu lực",
+      then: "Sau khi rút, các phiên tiếp tục theo quy tắc hiện nay. Người đã đề nghị và người đã đồng ý, nếu có, được báo qua thư; việc này có trong nhật ký.",
+      reason: "Lý do",
+      reasonHint: "Ví dụ: văn bản được hoãn đến năm sau.",
+      wrong: "Ghi lý do, từ 5 đến 500 ký tự",
+      act: "Rút quy định",
+      called: (titles: string) => `Chưa rút được: đã mời bỏ phiếu theo quy định này (${titles})`,
+      calledNext: "Quy định vẫn còn. Hãy hủy phiên đó trước, rồi rút quy định và mở phiên lại.",
+    },
+  },
+  en: {
+    title: "Enter a new rule of votes",
+    hint: "Change the share that must agree, the quorum, or how ties are decided, from a day on. Try it on past sessions before you propose it.",
+    lead: "Enter the regulation and what it changes. The next step shows which results of past sessions would differ; nothing changes by that.",
+    number: "Number of the regulation",
+    numberHint: "For example: 45/QĐ-LMHTXVN. Minutes and decisions cite it as you type it.",
+    issuer: "Issued by",
+    issuerHint: "For example: Liên minh Hợp tác xã Việt Nam.",
+    from: "Comes into force on",
+    fromHint: "Sessions that open from this day on follow it.",
+    note: "Link or note",
+    noteHint: "Where it can be read, or what it says. Whoever is asked to agree reads this.",
+    bodies: "Holds for sessions of",
+    bodyNames: { cluster: "Clusters", council: "The council" },
+    awards: "Awards",
+    today: (rule: string) => `Now: ${rule.toLowerCase()}`,
+    changes: "Changes",
+    passing: "Share that must agree",
+    passingHint: "How absent and recused members count is chosen below.",
+    same: "As it is now",
+    majority: "More than half",
+    percent: "A share or more",
+    percentValue: "Per cent or fraction",
+    percentHint: "For example: 85 or 2/3",
+    quorum: "Members who must vote for a session to count",
+    quorumHint: (now: string) =>
+      `Now: ${now}. A fraction or per cent, for example 3/4 or 75%. Leave it empty to keep it as it is.`,
+    needsQuorum: (share: string) =>
+      `A session counts when at least ${share} of the members who may vote have voted.`,
+    rounds: "Equals at the last place",
+    roundsHint: "Happens only where places are limited, as for the flags of a cluster.",
+    again: "Are voted on once more, then the chair decides",
+    chair: "The chair decides at once",
+    clusters: "Only for these clusters",
+    clustersHint: "With none chosen it holds for every cluster.",
+    absent: "Absent members",
+    absentOptions: {
+      counted: "Stay in the total",
+      "left-out": "Are left out of the total",
+    },
+    basis: "Members of the nominee's unit or province",
+    basisOptions: {
+      "all-members": "Stay in the total",
+      "without-recused": "Are left out of the total",
+    },
+    ties: "Ranking with equal votes",
+    tiesOptions: {
+      "by-score": "The higher appraised score goes first",
+      "votes-only": "The appraised score is not used",
+    },
+    alliancePlaces: "A cluster's places for provincial alliances",
+    alliancePlacesHint:
+      "For example: 1. Leave both fields empty to change nothing; 0 in both ends the division by kind.",
+    cooperativePlaces: "A cluster's places for cooperatives",
+    cooperativePlacesHint:
+      "For example: 2. A season with fewer places than the two together is not divided by kind.",
+    undivided: "Places are not divided by kind.",
+    look: "Try it on past sessions",
+    back: "Back to the registry",
+    errors: {
+      number: () =>
+        "Give the number of the regulation, at most 60 characters, for example 45/QĐ-LMHTXVN",
+      taken: (other: string) =>
+        `A regulation with this number is on record (${other}); check it, or give the number of the one that amends it`,
+      issuer: () => "Say who issued it, 2 to 200 characters",
+      from: () => "Give a day within the next five years, for example 01/01/2027",
+      past: () =>
+        "This day is over, and sessions that have opened keep their rule; give today or a later day",
+      contradicts: (other: string) =>
+        `From the same day on, ${other} says something else of the same award; change the day or what it says`,
+      note: () => "Give a link or a note, 5 to 500 characters",
+      bodies: () => "Choose at least one body that votes",
+      awards: () => "Choose at least one award",
+      passing: () =>
+        "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
+      percent: () =>
+        "Give a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
+      clusters: () =>
+        "Choose only listed clusters, and only for a regulation that holds for clusters",
+      alliancePlaces: () =>
+        "Give the places for provincial alliances, for example 1. They apply only to the flags of clusters",
+      cooperativePlaces: () =>
+        "Give the places for cooperatives, for example 2. A cluster cannot have more places than members",
+      quorum: () => "Give a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
+    },
+    inForce: {
+      title: "Shares of votes in force",
+      hint: "An unconfirmed share is used for counting, but is not printed in minutes or decisions. To confirm or change it, enter the regulation that sets it. A cluster with a regulation of its own follows that one.",
+      body: "Voting body",
+      passing: "Share",
+      source: "Source",
+      confirmed: "Confirmed",
+      unconfirmed: "Not confirmed",
+    },
+    rehearsal: {
+      title: "Try the new rule",
+      lead: "Nothing has changed. The votes of past sessions are counted again by the new rule, only to compare: results that were announced stand.",
+      results: "Compared with past sessions",
+      same: (looked: number) =>
+        `No result would differ, in ${looked} ${looked === 1 ? "session" : "sessions"} counted again by this rule.`,
+      differ: (count: number, looked: number) =>
+        `${count} ${count === 1 ? "result" : "results"} would differ, in ${looked} ${looked === 1 ? "session" : "sessions"} counted again by this rule.`,
+      nothing:
+        "No session on these awards was announced yet, so there is nothing to compare it with.",
+      days: (first: string, last: string) =>
+        `Every announced session that opened from ${first} to ${last} was looked at.`,
+      called: (titles: string) =>
+        `Members were invited by the old rule, which these sessions keep though they open when the new one is in force: ${titles}. To change that, cancel the session, and open it anew when somebody has agreed.`,
+      wanted: "What will be proposed",
+      older: "There are older ones that were not looked at yet.",
+      more: "Go on with older sessions",
+      session: "Session",
+      nominee: "Nominee",
+      then: "Result then",
+      now: "By the new rule",
+      chair: "The chair decides",
+    },
+    second:
+      "It counts only when a second person agrees by a mailed link: another administrator or the appraisal desk; where there is none, the chairman or the council’s chair. Sessions whose invitations went out before keep the old rule.",
+    propose: "Send the proposal",
+    edit: "Change something",
+    alone: "Nobody is left who could agree",
+    aloneNext: `It takes another administrator, the appraisal desk, the chairman or the council’s chair. Whom you brought into a role may answer after ${seatRules.daysOfBeingNew} days; send it again then. Nothing has changed.`,
+    withdraw: {
+      agreed: "Two people have agreed to it.",
+      waiting: "It waits for a second person to agree; nothing has changed yet.",
+      inForce: "It is in force, and cannot be withdrawn any more",
+      inForceNext: "To change it back, enter a new regulation that comes into force after today.",
+      title: "Withdraw it before it comes into force",
+      then: "Sessions then go on by the rule of today. Whoever proposed it, and whoever agreed, is told by mail, and it stands in the log.",
+      reason: "Reason",
+      reasonHint: "For example: the regulation was put off until next year.",
+      wrong: "Give the reason, 5 to 500 characters",
+      act: "Withdraw the regulation",
+      called: (titles: string) => `Not withdrawn: members were invited to vote by it (${titles})`,
+      calledNext:
+        "It still stands. Cancel that session first, then withdraw this, and open it anew.",
+    },
+  },
+});

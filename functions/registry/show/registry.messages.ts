@@ -1,0 +1,447 @@
+import type { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import type { OrganisationKind, RoleName, SeasonKind } from "../../../schemas/registry.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+type Words = {
+  readonly title: string;
+  readonly lead: string;
+  readonly roleNames: Readonly<Record<RoleName, string>>;
+  readonly kinds: Readonly<Record<OrganisationKind, string>>;
+  readonly seasonKinds: Readonly<Record<SeasonKind, string>>;
+  /** By what right somebody holds the seat that signs, and how it is printed. */
+  readonly signing: Readonly<
+    Record<(typeof decisionForms)[number], { readonly label: string; readonly hint: string }>
+  >;
+  readonly roles: {
+    readonly title: string;
+    readonly filter: string;
+    readonly search: string;
+    readonly searchHint: string;
+    readonly role: string;
+    readonly all: string;
+    readonly count: (shown: number, all: number) => string;
+    readonly none: string;
+    readonly more: string;
+    readonly organisation: string;
+    readonly person: string;
+    readonly since: string;
+    readonly act: string;
+    readonly handOver: string;
+    readonly correct: string;
+    readonly end: string;
+    readonly about: (role: string, organisation: string) => string;
+  };
+  readonly clusters: {
+    readonly title: (year: number) => string;
+    readonly name: string;
+    readonly leader: string;
+    readonly deputy: string;
+    readonly members: string;
+    readonly none: string;
+    readonly otherYears: string;
+    readonly again: (year: number) => string;
+    readonly add: (year: number) => string;
+    readonly next: (year: number) => string;
+  };
+  /** Ways on, at the top of the page. */
+  readonly organisations: { readonly title: string; readonly hint: string };
+  readonly newSeason: { readonly title: string; readonly hint: string };
+  readonly hooks: { readonly title: string; readonly hint: string };
+  /** What has just been done, and what comes of it. */
+  readonly said: Readonly<
+    Record<
+      "appointed" | "corrected" | "days" | "ended" | "season" | "withdrawn",
+      { readonly title: string; readonly next: string }
+    >
+  >;
+  readonly seasons: {
+    readonly title: string;
+    readonly name: string;
+    readonly kind: string;
+    readonly days: string;
+    readonly campaign: string;
+    readonly between: (from: string, until: string) => string;
+    readonly again: string;
+    readonly otherDays: string;
+    readonly published: string;
+    readonly none: string;
+  };
+  readonly campaigns: { readonly title: string; readonly name: string; readonly none: string };
+  readonly regulations: {
+    readonly title: string;
+    readonly name: string;
+    readonly issuer: string;
+    readonly replacedBy: (name: string) => string;
+  };
+  readonly validity: string;
+  readonly from: (day: string) => string;
+  readonly until: (day: string) => string;
+  readonly inForce: string;
+  readonly expired: string;
+  readonly notYet: string;
+  readonly handOver: {
+    readonly title: string;
+    readonly lead: (role: string, organisation: string) => string;
+    readonly nobodyNow: string;
+    readonly nobody: string;
+    readonly nobodyNext: string;
+    readonly from: string;
+    readonly name: string;
+    readonly nameHint: string;
+    readonly email: string;
+    readonly emailHint: string;
+    readonly signsAs: string;
+    readonly then: string;
+    readonly act: string;
+    /** For roles that decide: only with a second person. */
+    readonly reason: string;
+    readonly reasonHint: string;
+    readonly thenProposed: (voices: string) => string;
+    readonly propose: string;
+    readonly alone: string;
+    readonly aloneNext: string;
+    readonly back: string;
+    readonly doneTitle: (name: string) => string;
+    readonly done: (asked: number) => string;
+    readonly later: (left: number) => string;
+    readonly errors: {
+      readonly from: string;
+      readonly name: string;
+      readonly email: string;
+      readonly same: string;
+      readonly signsAs: string;
+      readonly reason: string;
+    };
+  };
+};
+
+/** Words of the registry: who holds which role, clusters, seasons, campaigns, regulations. */
+export const registryWords = catalogue<Words>({
+  vi: {
+    title: "Danh bạ và vai trò",
+    lead: "Ai đang giữ vai trò nào, cụm thi đua của năm, đợt xét và văn bản. Việc đi theo vai trò: khi bàn giao, hồ sơ đang chờ chuyển cả sang người mới.",
+    roleNames: {
+      officer: "Cán bộ lập hồ sơ",
+      reviewer: "Người thẩm định của tỉnh",
+      "cluster-voter": "Thành viên bình xét của cụm",
+      desk: "Ban Tổ chức cán bộ",
+      "council-member": "Ủy viên Hội đồng",
+      "council-chair": "Chủ tịch Hội đồng",
+      chairman: "Chủ tịch ký quyết định",
+      administrator: "Quản trị danh bạ",
+    },
+    kinds: {
+      cooperative: "Hợp tác xã",
+      "cooperative-union": "Liên hiệp hợp tác xã",
+      "credit-fund": "Quỹ tín dụng nhân dân",
+      unit: "Đơn vị trực thuộc",
+      "provincial-alliance": "Liên minh HTX tỉnh, thành phố",
+      "national-alliance": "Liên minh HTX Việt Nam",
+    },
+    seasonKinds: { annual: "Hằng năm", thematic: "Chuyên đề", "ad-hoc": "Đột xuất" },
+    signing: {
+      own: { label: "Chủ tịch", hint: "Quyết định ghi: CHỦ TỊCH." },
+      deputy: {
+        label: "Phó Chủ tịch, ký thay Chủ tịch",
+        hint: "Quyết định ghi: KT. CHỦ TỊCH, PHÓ CHỦ TỊCH. Khi Chủ tịch trở lại, bàn giao lại như vậy.",
+      },
+      acting: { label: "Quyền Chủ tịch", hint: "Quyết định ghi: Q. CHỦ TỊCH." },
+    },
+    roles: {
+      title: "Vai trò",
+      filter: "Tìm vai trò",
+      search: "Tên đơn vị, tên người hoặc thư điện tử",
+      searchHint:
+        "Có thể gõ không dấu, ví dụ: kon tum. Cán bộ lập hồ sơ của hợp tác xã chỉ hiện khi tìm: gõ đến hết tên người hoặc tên đơn vị.",
+      role: "Vai trò",
+      all: "Tất cả",
+      count: (shown, all) => (shown < all ? `${shown} trong số ${all} vai trò` : `${all} vai trò`),
+      none: "Không có vai trò nào khớp.",
+      more: "Còn cán bộ lập hồ sơ khác mang tên này mà chưa hiện ở đây. Hãy gõ thêm phần trước của tên, ví dụ “Văn An” thay cho “An”, hoặc gõ địa chỉ thư điện tử.",
+      organisation: "Đơn vị",
+      person: "Người giữ",
+      since: "Từ",
+      act: "Việc có thể làm",
+      handOver: "Bàn giao",
+      correct: "Sửa tên, thư",
+      end: "Thôi giữ",
+      about: (role, organisation) => `– ${role}, ${organisation}`,
+    },
+    clusters: {
+      title: (year) => `Cụm thi đua năm ${year}`,
+      name: "Cụm",
+      leader: "Cụm trưởng",
+      deputy: "Cụm phó",
+      members: "Thành viên",
+      none: "Chưa có cụm nào cho năm này.",
+      otherYears: "Năm khác:",
+      again: (year) => `Có trong năm ${year}, chưa lập lại cho năm này:`,
+      add: (year) => `Lập cụm mới cho năm ${year}`,
+      next: (year) => `Tiếp theo: lập lại cụm thi đua cho năm ${year}`,
+    },
+    organisations: {
+      title: "Hợp tác xã và đơn vị",
+      hint: "Thêm, sửa, tìm đơn vị; ghi thêm người giữ vai trò ở đó.",
+    },
+    newSeason: {
+      title: "Mở đợt xét mới",
+      hint: "Điền sẵn theo đợt gần nhất, dời sang một năm.",
+    },
+    hooks: {
+      title: "Báo cho phần mềm khác",
+      hint: "Phần mềm của cơ quan khác được báo khi một hồ sơ đi tiếp.",
+    },
+    said: {
+      appointed: {
+        title: "Đã ghi vai trò",
+        next: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
+      },
+      corrected: {
+        title: "Đã sửa trong danh bạ",
+        next: "Có hiệu lực ngay. Người đó được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
+      },
+      days: {
+        title: "Đã đổi ngày nhận hồ sơ",
+        next: "Có hiệu lực ngay: trang của hợp tác xã ghi hạn mới.",
+      },
+      ended: {
+        title: "Đã ghi thôi giữ vai trò",
+        next: "Người đó đã được báo qua thư. Khi có người thay, hãy ghi thêm ở trang của đơn vị.",
+      },
+      season: {
+        title: "Đã mở đợt xét",
+        next: "Từ ngày nhận hồ sơ, cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
+      },
+      withdrawn: {
+        title: "Đã rút quy định",
+        next: "Các phiên tiếp tục theo quy tắc hiện nay. Người đã đề nghị và người đã đồng ý, nếu có, được báo qua thư.",
+      },
+    },
+    seasons: {
+      title: "Đợt xét",
+      name: "Tên",
+      kind: "Loại",
+      days: "Nhận hồ sơ",
+      campaign: "Phong trào",
+      between: (from, until) => `${from} – ${until}`,
+      again: "Mở lại cho năm sau",
+      otherDays: "Đổi ngày",
+      published: "Danh sách công khai",
+      none: "Chưa có đợt xét nào.",
+    },
+    campaigns: { title: "Phong trào thi đua", name: "Tên", none: "Chưa có phong trào nào." },
+    regulations: {
+      title: "Văn bản",
+      name: "Văn bản",
+      issuer: "Nơi ban hành",
+      replacedBy: (name) => `Thay bằng ${name}`,
+    },
+    validity: "Hiệu lực",
+    from: (day) => `từ ${day}`,
+    until: (day) => `đến hết ${day}`,
+    inForce: "Còn hiệu lực",
+    expired: "Hết hiệu lực",
+    notYet: "Chưa có hiệu lực",
+    handOver: {
+      title: "Bàn giao vai trò",
+      lead: (role, organisation) => `${role}, ${organisation}`,
+      nobodyNow: "Chưa có người thay: chỉ ghi thôi giữ vai trò",
+      nobody: "Chưa có ai giữ vai trò này",
+      nobodyNext: "Mở “Hợp tác xã và đơn vị”, chọn đơn vị này và bấm “Ghi thêm người”.",
+      from: "Người bàn giao",
+      name: "Họ và tên người nhận",
+      nameHint: "Ví dụ: Nguyễn Thị Lan.",
+      email: "Thư điện tử của người nhận",
+      emailHint: "Ví dụ: lan@lienminhhtx.vn. Người nhận đăng nhập và nhận thư bằng địa chỉ này.",
+      signsAs: "Người nhận ký với tư cách",
+      then: "Có hiệu lực ngay hôm nay. Người bàn giao không đăng nhập bằng vai trò này được nữa và các đường dẫn đã gửi cho họ hết dùng được. Người nhận được gửi thư về từng hồ sơ đang chờ.",
+      act: "Bàn giao vai trò",
+      reason: "Lý do",
+      reasonHint: "Ví dụ: ông Ký nghỉ hưu từ 01/11. Người được hỏi ý kiến đọc lý do này.",
+      thenProposed: (voices) =>
+        `Không ai thay được vai trò này một mình: đó là vai trò quyết định, hoặc là một ghế bỏ phiếu mà cùng với những ghế ông/bà vừa bàn giao đã đủ một nửa số phiếu, hoặc đang bỏ phiếu trong một phiên mở. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${voices}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
+      propose: "Gửi đề nghị",
+      alone: "Không còn ai có thể đồng ý",
+      aloneNext:
+        "Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì không còn ai có quyền đó. Xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.",
+      back: "Về danh bạ",
+      doneTitle: (name) => `Đã bàn giao cho ${name}`,
+      done: (asked) =>
+        asked === 0
+          ? "Không có hồ sơ nào đang chờ vai trò này."
+          : `Đã gửi thư cho người nhận về ${asked} hồ sơ đang chờ.`,
+      later: (left) =>
+        `Còn ${left} hồ sơ nữa chưa gửi thư; chúng được nhắc khi gần đến hạn, hoặc bấm nhắc ở trang Ban Tổ chức cán bộ.`,
+      errors: {
+        from: "Chọn người bàn giao",
+        name: "Ghi họ và tên người nhận, tối đa 120 ký tự",
+        email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
+        signsAs: "Chọn người nhận ký với tư cách nào",
+        same: "Người này đang giữ vai trò; hãy ghi địa chỉ của người nhận",
+        reason: "Ghi lý do, từ 5 đến 500 ký tự",
+      },
+    },
+  },
+  en: {
+    title: "People and roles",
+    lead: "Who holds which role, the clusters of the year, seasons and regulations. Work belongs to the role: it passes to the next person as a whole.",
+    roleNames: {
+      officer: "Officer who nominates",
+      reviewer: "Provincial reviewer",
+      "cluster-voter": "Member of the cluster",
+      desk: "Appraisal desk",
+      "council-member": "Member of the council",
+      "council-chair": "Chair of the council",
+      chairman: "Chairman who signs",
+      administrator: "Administrator of the registry",
+    },
+    kinds: {
+      cooperative: "Cooperative",
+      "cooperative-union": "Union of cooperatives",
+      "credit-fund": "People’s credit fund",
+      unit: "Unit of the Alliance",
+      "provincial-alliance": "Provincial alliance",
+      "national-alliance": "National alliance",
+    },
+    seasonKinds: { annual: "Annual", thematic: "Thematic", "ad-hoc": "Ad hoc" },
+    signing: {
+      own: { label: "Chairman", hint: "Decisions say: CHỦ TỊCH." },
+      deputy: {
+        label: "Vice chairman, signing for the chairman",
+        hint: "Decisions say: KT. CHỦ TỊCH, PHÓ CHỦ TỊCH. Hand back the same way.",
+      },
+      acting: { label: "Acting chairman", hint: "Decisions say: Q. CHỦ TỊCH." },
+    },
+    roles: {
+      title: "Roles",
+      filter: "Find a role",
+      search: "Name of a body or person, or mail address",
+      searchHint:
+        "Marks may be left out, for example: kon tum. Officers of cooperatives are shown only when searched for: type the name of the person or unit to its end.",
+      role: "Role",
+      all: "All",
+      count: (shown, all) => (shown < all ? `${shown} of ${all} roles` : `${all} roles`),
+      none: "No role fits.",
+      more: "Other officers of this name are not listed here. Type more of the name, for example “Văn An” instead of “An”, or the mail address.",
+      organisation: "Body",
+      person: "Held by",
+      since: "Since",
+      act: "What you can do",
+      handOver: "Hand over",
+      correct: "Correct",
+      end: "End",
+      about: (role, organisation) => `– ${role}, ${organisation}`,
+    },
+    clusters: {
+      title: (year) => `Clusters of ${year}`,
+      name: "Cluster",
+      leader: "Leader",
+      deputy: "Deputy",
+      members: "Members",
+      none: "There are no clusters for this year.",
+      otherYears: "Other years:",
+      again: (year) => `There in ${year}, and not yet set up again for this year:`,
+      add: (year) => `Set up a new cluster for ${year}`,
+      next: (year) => `Next: take the clusters over into ${year}`,
+    },
+    organisations: {
+      title: "Cooperatives and units",
+      hint: "Add, correct and find them; record who holds a role there.",
+    },
+    newSeason: { title: "Open a new season", hint: "Filled in like the last one, a year later." },
+    hooks: {
+      title: "Tell other systems",
+      hint: "Systems of other offices are told when a nomination moves on.",
+    },
+    said: {
+      appointed: {
+        title: "The role was recorded",
+        next: "The person was mailed, and can sign in with the address at once.",
+      },
+      corrected: {
+        title: "The record was corrected",
+        next: "It counts from now. The person is told by mail, at the old address and the new one.",
+      },
+      days: {
+        title: "The days were changed",
+        next: "They count from now; cooperatives see them on their pages.",
+      },
+      ended: {
+        title: "The role ends",
+        next: "The person was told by mail. Record whoever follows on the page of the unit.",
+      },
+      season: {
+        title: "The season was opened",
+        next: "From its first day, everybody who nominates sees it on the own page.",
+      },
+      withdrawn: {
+        title: "The regulation was withdrawn",
+        next: "Sessions go on by the rule of today. Whoever proposed it, and whoever agreed, was told by mail.",
+      },
+    },
+    seasons: {
+      title: "Seasons",
+      name: "Name",
+      kind: "Kind",
+      days: "Takes nominations",
+      campaign: "Campaign",
+      between: (from, until) => `${from} – ${until}`,
+      again: "Open it for the next year",
+      otherDays: "Change its days",
+      published: "Published nominees",
+      none: "There are no seasons yet.",
+    },
+    campaigns: { title: "Campaigns", name: "Name", none: "There are no campaigns yet." },
+    regulations: {
+      title: "Regulations",
+      name: "Regulation",
+      issuer: "Issued by",
+      replacedBy: (name) => `Replaced by ${name}`,
+    },
+    validity: "In force",
+    from: (day) => `from ${day}`,
+    until: (day) => `until ${day}`,
+    inForce: "In force",
+    expired: "Expired",
+    notYet: "Not in force yet",
+    handOver: {
+      title: "Hand over a role",
+      lead: (role, organisation) => `${role}, ${organisation}`,
+      nobodyNow: "Nobody follows yet: only end the role",
+      nobody: "Nobody holds this role",
+      nobodyNext: "Open “Cooperatives and units”, choose this one and press “Record a person”.",
+      from: "Handed over by",
+      name: "Name of the next person",
+      nameHint: "For example: Nguyễn Thị Lan.",
+      email: "Mail address of the next person",
+      emailHint: "For example: lan@lienminhhtx.vn. It is used to sign in and for mails.",
+      signsAs: "The next person signs as",
+      then: "In force from today. The person before can no longer sign in to this role, and links sent to them stop working. The next person is mailed about every nomination that waits.",
+      act: "Hand over the role",
+      reason: "Reason",
+      reasonHint: "For example: Mr Ký retires on 1 November. Whoever is asked to agree reads this.",
+      thenProposed: (voices) =>
+        `Nobody can pass this role on alone: it decides, or it votes and would make half of a body together with the seats that you have passed on of late, or is voting in an open session. Sending the proposal changes nothing yet: the present holder keeps the role until one of these people agrees by the link in a mail: ${voices}. Neither you nor the next person can agree. Both who leaves and who comes are told by mail, and everything goes into the log of roles.`,
+      propose: "Send the proposal",
+      alone: "Nobody is left who could agree",
+      aloneNext:
+        "A role that decides passes only when a second person agrees, and there is nobody besides you and the next person who may. Ask whoever runs the system to load a registry file; that goes into the log of roles, too.",
+      back: "Back to the registry",
+      doneTitle: (name) => `Handed over to ${name}`,
+      done: (asked) =>
+        asked === 0
+          ? "Nothing waits for this role."
+          : `The next person was mailed about ${asked} waiting ${asked === 1 ? "nomination" : "nominations"}.`,
+      later: (left) =>
+        `${left} more were not mailed yet; they follow when nearly due, or remind from the desk.`,
+      errors: {
+        from: "Choose who hands over",
+        name: "Give the name of the next person, at most 120 characters",
+        email: "Give a mail address, for example lan@lienminhhtx.vn",
+        signsAs: "Choose as what the next person signs",
+        same: "This person holds the role already; give the address of the next person",
+        reason: "Give the reason, 5 to 500 characters",
+      },
+    },
+  },
+});

@@ -1,0 +1,100 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+const listed = (names: readonly string[], others: (count: number) => string): string =>
+  names.length > 3
+    ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}`
+    : names.join(", ");
+
+/** Words of the list that leads an administrator from an empty system to the first nomination. */
+export const setupWords = catalogue({
+  vi: {
+    title: "Chuẩn bị nhận hồ sơ",
+    lead: (done: number, all: number) =>
+      `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này biến mất.`,
+    done: "Đã xong",
+    lacking: (names: readonly string[]) =>
+      `Còn thiếu người ở: ${listed(names, (count) => `và ${count} nơi khác`)}.`,
+    missing: (people: number) => `Còn thiếu ${people} người.`,
+    tasks: {
+      "own-name": {
+        title: "Ghi họ tên của ông/bà",
+        hint: "Danh bạ mới có địa chỉ thư; thư và nhật ký cần họ tên.",
+      },
+      desk: { title: "Ban Tổ chức cán bộ", hint: "Thẩm định hồ sơ sau khi tỉnh đồng ý." },
+      chairman: { title: "Chủ tịch ký quyết định", hint: "Ký bằng đường dẫn trong thư." },
+      council: {
+        title: "Hội đồng Thi đua - Khen thưởng",
+        hint: "Chủ tịch Hội đồng và ít nhất hai ủy viên: ít hơn thì phiếu không còn kín.",
+      },
+      clusters: {
+        title: "Cụm thi đua của năm",
+        hint: "Các Liên minh HTX tỉnh cùng bình xét với nhau.",
+      },
+      alliances: {
+        title: "Người thẩm định và bình xét của mỗi tỉnh trong cụm",
+        hint: "Một người giữ được cả hai vai trò.",
+      },
+      officers: {
+        title: "Hợp tác xã đầu tiên và cán bộ lập hồ sơ",
+        hint: "Hợp tác xã cũng tự đăng ký được ở trang đầu; người thẩm định của tỉnh xác nhận.",
+      },
+      seal: {
+        title: "Con dấu và chữ ký số của Liên minh",
+        hint: "Đang dùng con dấu mẫu: quyết định chưa có giá trị pháp lý.",
+      },
+      "help-line": {
+        title: "Số điện thoại giúp đỡ",
+        hint: "Đang là số mẫu. Số này đứng ở cuối mọi trang và mọi thư.",
+      },
+      season: {
+        title: "Mở nhận hồ sơ",
+        hint: "Mở một đợt xét. Từ ngày đầu của đợt, hợp tác xã nộp được hồ sơ.",
+      },
+    },
+  },
+  en: {
+    title: "Before nominations can come",
+    lead: (done: number, all: number) =>
+      `${done} of ${all} things are done. Go from top to bottom; each line changes by itself once it is on record. When all is done, this list goes away.`,
+    done: "Done",
+    lacking: (names: readonly string[]) =>
+      `People are missing at: ${listed(names, (count) => `and ${count} others`)}.`,
+    missing: (people: number) => `${people} more ${people === 1 ? "person" : "people"}.`,
+    tasks: {
+      "own-name": {
+        title: "Give your name",
+        hint: "The registry only has your mail address; mails and the log need a name.",
+      },
+      desk: { title: "Appraisal desk", hint: "Appraises dossiers after the province has agreed." },
+      chairman: { title: "Chairman who signs", hint: "Signs by the link in a mail." },
+      council: {
+        title: "Emulation and commendation council",
+        hint: "Its chair and two members at least: with fewer no vote is secret.",
+      },
+      clusters: {
+        title: "Clusters of the year",
+        hint: "The provincial alliances that vote together.",
+      },
+      alliances: {
+        title: "Reviewers and voters of each province in a cluster",
+        hint: "One person may hold both roles.",
+      },
+      officers: {
+        title: "The first cooperative and its officer",
+        hint: "Cooperatives can also register by themselves on the first page; the province’s reviewer confirms.",
+      },
+      seal: {
+        title: "The Alliance’s own seal and signature",
+        hint: "A sample seal is in use: decisions have no legal force yet.",
+      },
+      "help-line": {
+        title: "Help line",
+        hint: "It is a sample. This number stands at the foot of every page and mail.",
+      },
+      season: {
+        title: "Open for nominations",
+        hint: "Open a season. From its first day, cooperatives can send in dossiers.",
+      },
+    },
+  },
+});

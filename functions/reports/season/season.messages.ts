@@ -1,0 +1,81 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the season at a glance. */
+export const seasonWords = catalogue({
+  vi: {
+    title: "Toàn cảnh đợt xét",
+    lead: (at: string) => `Số liệu của lần rà soát lúc ${at}.`,
+    none: "Chưa có số liệu. Hệ thống rà soát mỗi giờ một lần.",
+    desk: "Xem hồ sơ nào đang vướng",
+    season: "Đợt xét",
+    all: "Tất cả các đợt",
+    filter: "Chọn đợt xét",
+    stands: {
+      title: "Đang ở bước nào, đã bao lâu",
+      caption: "Số hồ sơ ở mỗi bước, theo số ngày làm việc đã chờ",
+      stage: "Bước",
+      count: "Hồ sơ",
+      ages: ["Đến 5 ngày", "6–10 ngày", "11–20 ngày", "Trên 20 ngày"],
+      picture: "Hình: càng đậm càng chờ lâu",
+      revision: "Đơn vị bổ sung hồ sơ",
+      sum: "Cộng",
+    },
+    late: {
+      title: "Việc gì sẽ trễ",
+      caption: "Theo ngày đến hạn",
+      due: "Đến hạn",
+      count: "Hồ sơ",
+      expected: "Có thể trễ",
+      between: "Trong khoảng",
+      places: "Nhiều nhất ở",
+      place: (name: string, people: string, count: number) =>
+        `${people === "" ? name : `${people}, ${name}`}: ${count}`,
+      units: (alliance: string) => `các đơn vị của ${alliance}`,
+      said: (late: number, count: number, day: string) =>
+        `${late} trong ${count} hồ sơ đến hạn ${day} có thể sẽ trễ.`,
+      held: (places: number, count: number) =>
+        places === 1
+          ? `Một nơi giữ ${count} trong số đó.`
+          : `${places} nơi giữ ${count} trong số đó.`,
+      calm: "Những hồ sơ chưa đến hạn đều có thể xong đúng hạn.",
+      how: "Đoán từ việc mỗi nơi đã trả lời đúng hạn hay trễ trong năm nay và năm trước. Con số thật thường nằm trong khoảng đã ghi, không phải lúc nào cũng vậy: nghỉ phép hay phiên họp bị hoãn thì không đoán trước được.",
+      unknown: "Chưa đủ hồ sơ đã xong để đoán việc gì sẽ trễ.",
+    },
+  },
+  en: {
+    title: "The season at a glance",
+    lead: (at) => `As it was counted at ${at}.`,
+    none: "Nothing was counted yet. The system counts once an hour.",
+    desk: "See what has stalled",
+    season: "Season",
+    all: "All seasons",
+    filter: "Choose a season",
+    stands: {
+      title: "Where they stand, and for how long",
+      caption: "Nominations in each stage, by the working days that they have waited",
+      stage: "Stage",
+      count: "Nominations",
+      ages: ["Up to 5 days", "6–10 days", "11–20 days", "Over 20 days"],
+      picture: "Picture: the darker, the longer",
+      revision: "Completed by its unit",
+      sum: "Together",
+    },
+    late: {
+      title: "What will be late",
+      caption: "By the day on which they are due",
+      due: "Due",
+      count: "Nominations",
+      expected: "Probably late",
+      between: "Between",
+      places: "Most of them with",
+      place: (name, people, count) => `${people === "" ? name : `${people}, ${name}`}: ${count}`,
+      units: (alliance) => `units of ${alliance}`,
+      said: (late, count, day) => `${late} of ${count} due on ${day} will probably be late.`,
+      held: (places, count) =>
+        `${places} ${places === 1 ? "place holds" : "places hold"} ${count} of them.`,
+      calm: "All that are not due yet can be done in time.",
+      how: "Told from how often each place was late this year and last. The true number mostly lies in the range, not always: leave and postponed meetings cannot be foreseen.",
+      unknown: "Too few have been dealt with to tell what will be late.",
+    },
+  },
+});

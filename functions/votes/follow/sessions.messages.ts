@@ -1,0 +1,207 @@
+import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of the list of sessions and of the page of one. */
+export const sessionWords = catalogue({
+  vi: {
+    title: "Phiên bình xét, suy tôn",
+    lead: "Mỗi phiên là một lần bỏ phiếu kín cho một danh sách đề nghị.",
+    power: {
+      title: "Ai làm được gì một mình",
+      vote: "Bỏ phiếu: chỉ thành viên, bằng đường dẫn riêng, hoặc người do chính thành viên cử. Không ai xem được ai đã bỏ phiếu, ai chọn gì, hay kết quả trước khi đóng phiên.",
+      run: "Mở, gia hạn, nhắc: trưởng cụm làm một mình cho phiên của cụm, Ban Tổ chức cán bộ cho phiên của Hội đồng. Mọi thành viên được báo, và biên bản ghi lại.",
+      written:
+        "Ý kiến bằng văn bản: không ai một mình biến thành phiếu được. Trưởng cụm nhập thì Ban Tổ chức cán bộ đọc lại; Ban nhập thì một thành viên Hội đồng đọc lại. Thành viên được báo ngay, và lá phiếu của chính thành viên luôn được ưu tiên.",
+      cancel:
+        "Hủy phiên: khi trong hòm đã có phiếu, người có phiếu trong phiên không hủy được nữa; chỉ Ban Tổ chức cán bộ hủy được.",
+      seats:
+        "Chuyển vai trò khi phiên đang mở: một người không chuyển được nhiều vị trí đến mức những người nhận quyết định được cuộc bỏ phiếu.",
+    },
+    none: "Chưa có phiên nào.",
+    open: (body: string) => `Mở phiên của ${body}`,
+    waits: "Có hồ sơ đang ở bước bình xét, suy tôn.",
+    noneWaits: "Không có hồ sơ nào đang chờ.",
+    scale: (year: number, cluster: string) => `Thang điểm năm ${year} – ${cluster}`,
+    earlier: "Xem các phiên trước đó",
+    columns: { title: "Phiên", body: "Đơn vị bình xét", closes: "Đóng lúc", state: "Tình trạng" },
+    states: {
+      called: "Chưa đến giờ mở",
+      open: "Đang nhận phiếu",
+      tied: "Chờ chủ tọa quyết định",
+      counted: "Đã kiểm phiếu",
+      announced: "Đã công bố",
+      cancelled: "Đã hủy",
+    },
+    show: {
+      season: "Đợt xét",
+      opens: "Nhận phiếu từ",
+      closes: "Đóng lúc",
+      closesBy: "Đóng chậm nhất",
+      state: "Tình trạng",
+      round: "Vòng",
+      members: "Số thành viên",
+      turnout: "Đã bỏ phiếu",
+      turnoutOf: (cast: number, members: number) => `${cast} trên ${members}`,
+      unreached: {
+        title: (names: string) => `Thư chưa tới: ${names}`,
+        open: `Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời. Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.daysForUnreached} ngày làm việc, nhiều nhất ${sessionRules.timesForUnreached} lần một vòng.`,
+        tied: "Phiên đang chờ chủ tọa quyết định. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
+        over: "Những người này chưa nhận được thư báo về phiên. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
+        again: "Gửi lại thư mời",
+        registry: "Mở danh bạ vai trò",
+      },
+      turnoutSecret: "Hệ thống chỉ cho biết bao nhiêu người đã bỏ phiếu, không cho biết ai.",
+      openedBy: "Người mở phiên",
+      note: "Ghi chú chuẩn bị",
+      list: "Danh sách đề nghị",
+      listColumns: {
+        name: "Đối tượng",
+        award: "Hình thức khen thưởng",
+        province: "Tỉnh, thành phố",
+      },
+      secondRound: (count: number) =>
+        `Đang bỏ phiếu vòng hai cho ${count} đối tượng bằng phiếu ở vị trí cuối cùng.`,
+      counting:
+        "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
+      tied: (names: string) =>
+        `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên đã được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
+      cancelled: "Phiên đã hủy; các đề nghị trở lại chờ phiên khác.",
+      opensLater: (at: string) => `Thư mời đã gửi; phiên nhận phiếu từ ${at}.`,
+      notYet: "Kết quả và biên bản có ở trang này sau khi đóng phiên và kiểm phiếu.",
+      ended: "Đang kiểm phiếu",
+      endedNext: "Phiên không nhận phiếu nữa. Xin tải lại trang sau ít phút để xem kết quả.",
+      results: "Kết quả",
+      resultsOf: (award: string) => `Kết quả: ${award}`,
+      columns: {
+        name: "Đối tượng",
+        rank: "Xếp thứ",
+        agree: "Đồng ý",
+        disagree: "Không đồng ý",
+        returned: "Bổ sung",
+        abstain: "Không ý kiến",
+        recused: "Không xét",
+        absent: "Vắng",
+        needed: "Cần đạt",
+        outcome: "Kết luận, và vì sao",
+      },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      quorum: (present: number, mayVote: number, quorum: number) =>
+        mayVote === 0
+          ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với các đối tượng trong danh sách."
+          : `${present} trên ${mayVote} thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất ${quorum}.`,
+      quorate: "Phiên đủ số thành viên theo quy định.",
+      inquorate:
+        "Phiên không đủ số thành viên, nên chưa quyết định gì; các đề nghị được giữ lại chờ phiên sau.",
+      unanimousTitle: "Có kết quả nhất trí hoàn toàn",
+      unanimous: (names: string) =>
+        `Mọi phiếu đều giống nhau đối với: ${names}. Vì vậy lựa chọn của những người đã bỏ phiếu ở đây không còn kín.`,
+      digest: "Dấu vân tay của kết quả",
+      minutes: "Tải biên bản (PDF)",
+    },
+    absence: {
+      deputies: "Người bỏ phiếu thay",
+      standsIn: (deputy: string, position: string, member: string) =>
+        `${deputy} (${position}) bỏ phiếu thay ${member}`,
+      opinions: "Ý kiến bằng văn bản của thành viên vắng mặt",
+    },
+  },
+  en: {
+    title: "Voting sessions",
+    lead: "A session is one secret vote over a list of nominations.",
+    power: {
+      title: "Who can do what alone",
+      vote: "Voting: members only, each by a link of their own, or whoever the member has named. Nobody sees who has voted, who chose what, or any count before the closing.",
+      run: "Opening, extending, reminding: the leader of a cluster alone for its sessions, the appraisal desk for the council’s. Every member is told, and the minutes say so.",
+      written:
+        "Written opinions: nobody alone can make a ballot of one. What a cluster’s leader types in the desk reads again; what the desk types in a member of the council does. The member is told at once, and the member’s own ballot always goes first.",
+      cancel:
+        "Cancelling: once a ballot is in the box nobody who votes in the session can cancel it, only the desk.",
+      seats:
+        "Roles that pass on while a session is open: one person cannot pass on so many seats that their new holders could decide the vote.",
+    },
+    none: "No session yet.",
+    open: (body: string) => `Open a session of ${body}`,
+    waits: "Nominations stand before this body.",
+    noneWaits: "No nomination waits.",
+    scale: (year, cluster) => `Scale of ${year} – ${cluster}`,
+    earlier: "See earlier sessions",
+    columns: { title: "Session", body: "Voting body", closes: "Closes", state: "State" },
+    states: {
+      called: "Not open yet",
+      open: "Taking ballots",
+      tied: "Waits for the chair",
+      counted: "Counted",
+      announced: "Announced",
+      cancelled: "Cancelled",
+    },
+    show: {
+      season: "Season",
+      opens: "Ballots from",
+      closes: "Closes",
+      closesBy: "Closes at the latest",
+      state: "State",
+      round: "Round",
+      members: "Members",
+      turnout: "Have voted",
+      turnoutOf: (cast: number, members: number) => `${cast} of ${members}`,
+      unreached: {
+        title: (names: string) => `No mail has reached: ${names}`,
+        open: `These people may not have been able to vote. Ask for the right address, have an administrator mend it or pass the role on if needed, then send the invitation again. If it still has not arrived at the closing, the session goes on by itself for ${sessionRules.daysForUnreached} working days, ${sessionRules.timesForUnreached} times a round at most.`,
+        tied: "The session waits for its chair. Ask for the right address, then have an administrator mend it or pass the role on; the next mail goes to the new address by itself.",
+        over: "These people have not been told of the session. Please tell them in another way, and have an administrator mend the address.",
+        again: "Send the invitation again",
+        registry: "Open the roles",
+      },
+      turnoutSecret: "The system tells how many have voted, never who.",
+      openedBy: "Opened by",
+      note: "Preparatory note",
+      list: "Nominees",
+      listColumns: { name: "Nominee", award: "Award", province: "Province" },
+      secondRound: (count: number) =>
+        `A second round is open on ${count} nominees who were equal at the last place.`,
+      counting:
+        "Counted; the results are on their way to the nominations. Result and minutes are here in a few minutes.",
+      tied: (names: string) =>
+        `After the last round these are still equal at the last place: ${names}. The chair was asked by mail to decide; the minutes are here after that.`,
+      cancelled: "Cancelled; the nominations wait for another session.",
+      opensLater: (at: string) => `The invitations are out; ballots are taken from ${at}.`,
+      notYet: "The result and the minutes are on this page after closing and counting.",
+      ended: "Being counted",
+      endedNext:
+        "No ballots are taken any more. Load this page again in a few minutes for the result.",
+      results: "Result",
+      resultsOf: (award: string) => `Result: ${award}`,
+      columns: {
+        name: "Nominee",
+        rank: "Rank",
+        agree: "Agree",
+        disagree: "Do not agree",
+        returned: "Supplement",
+        abstain: "Abstain",
+        recused: "May not vote",
+        absent: "Absent",
+        needed: "Needed",
+        outcome: "Outcome, and why",
+      },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      quorum: (present: number, mayVote: number, quorum: number) =>
+        mayVote === 0
+          ? "No member may vote, because each is of the unit or province of every nominee on the list."
+          : `${present} of ${mayVote} ${mayVote === 1 ? "member" : "members"} who may vote did; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
+      quorate: "There was a quorum.",
+      inquorate:
+        "There was no quorum, so nothing was decided; the nominations are kept for a later session.",
+      unanimousTitle: "A result is unanimous",
+      unanimous: (names: string) =>
+        `Every ballot said the same on: ${names}. What those who voted chose there is therefore known.`,
+      digest: "Fingerprint of the result",
+      minutes: "Take the minutes (PDF)",
+    },
+    absence: {
+      deputies: "Deputies",
+      standsIn: (deputy: string, position: string, member: string) =>
+        `${deputy} (${position}) votes for ${member}`,
+      opinions: "Written opinions of absent members",
+    },
+  },
+});

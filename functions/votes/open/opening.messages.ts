@@ -1,0 +1,285 @@
+import { catalogue } from "../../platform/messages/catalogue.ts";
+
+/** Words of opening a session: the form, what cannot go on the list, and the last look. */
+export const openingWords = catalogue({
+  vi: {
+    form: {
+      title: "Mở phiên bỏ phiếu",
+      lead: (body: string) =>
+        `${body}. Bước sau cho xem lại toàn bộ trước khi mở; chưa có gì được gửi đi ở bước này.`,
+      name: "Tên phiên",
+      nameHint: "Ví dụ: Bình xét Cờ thi đua năm 2022",
+      suggested: {
+        lead: { cluster: "Bình xét, suy tôn", council: "Xét" },
+        general: (year: number) => `khen thưởng năm ${year}`,
+      },
+      note: "Ghi chú chuẩn bị",
+      noteHint: "Điều thành viên cần biết trước khi bỏ phiếu; hiện trên phiếu và trong thư.",
+      agenda: "Chương trình",
+      agendaHint: "Mỗi việc một dòng. Ví dụ: Thông qua danh sách đề nghị",
+      opensDate: "Ngày mở phiên",
+      opensDateHint:
+        "Để trống nếu nhận phiếu ngay khi gửi thư mời. Nếu chọn ngày sau, thư mời vẫn gửi ngay và nói rõ từ lúc nào được bỏ phiếu.",
+      opensTime: "Giờ mở phiên",
+      opensTimeHint: "Giờ Việt Nam, ví dụ 08:00",
+      date: "Ngày đóng phiên",
+      dateHint: "Sau ngày giờ này, ai chưa bỏ phiếu được ghi là vắng mặt.",
+      time: "Giờ đóng phiên",
+      timeHint: "Giờ Việt Nam, ví dụ 17:00",
+      nominations: "Danh sách đề nghị",
+      nominationsHint: "Bỏ chọn những đề nghị để lại phiên sau, và ghi lý do ở dưới.",
+      keptReason: "Lý do để lại phiên sau",
+      keptReasonHint:
+        "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
+      empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
+      electorate: "Thành phần bỏ phiếu",
+      electorateColumns: { name: "Họ và tên", unit: "Đơn vị", recused: "Không bỏ phiếu cho" },
+      quorum: (quorum: number, members: number) =>
+        `${members} thành viên; cần ít nhất ${quorum} người bỏ phiếu thì phiên mới có kết quả.`,
+      places: (places: number) => `Còn ${places} Cờ thi đua cụm được đề nghị trong đợt này.`,
+      button: "Xem lại trước khi mở",
+      errors: {
+        "title-missing": () => "Cần tên phiên, ví dụ: Bình xét Cờ thi đua năm 2022",
+        "title-long": () => "Tên phiên dài hơn 200 ký tự",
+        "note-long": () => "Ghi chú dài hơn 2.000 ký tự",
+        "agenda-lines": () => "Chương trình dài hơn 20 dòng",
+        "agenda-line-long": () => "Có dòng trong chương trình dài hơn 200 ký tự",
+        "opens-unreadable": () =>
+          "Cần cả ngày và giờ mở, ví dụ: 12/10/2022 và 08:00; hoặc để trống cả hai để mở ngay",
+        "opens-past": () => "Ngày mở đã qua; để trống cả ngày và giờ nếu mở ngay",
+        "opens-too-late": () => "Ngày mở cách hôm nay nhiều nhất 60 ngày",
+        "date-unreadable": () => "Cần ngày và giờ đóng, ví dụ: 16/10/2022 và 17:00",
+        "closes-too-soon": () => "Giờ đóng phải sau giờ mở ít nhất 10 phút",
+        "closes-too-late": () => "Một phiên mở nhiều nhất 60 ngày",
+        "nobody-listed": () => "Chọn ít nhất một đề nghị để bỏ phiếu",
+        "not-waiting": () =>
+          "Có đề nghị không còn chờ bình xét (đã rút, hoặc đã vào phiên khác). Danh sách dưới đây là danh sách hiện nay",
+        "no-electorate": () => "Đơn vị này chưa có thành viên nào được ghi trong danh bạ",
+        "left-out": (names: string) =>
+          `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
+        "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
+        "kept-long": () => "Lý do để lại phiên sau dài hơn 1.000 ký tự",
+        "no-places-of-kind": (names: string) =>
+          `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
+        "no-places": () =>
+          "Cụm đã đề nghị đủ số Cờ thi đua của đợt này; xin bỏ chọn các đề nghị Cờ",
+      },
+    },
+    leftOut: "Không đưa vào danh sách lần này",
+    leftOutLead: "Các đề nghị sau vẫn được giữ nguyên và chờ phiên sau.",
+    why: {
+      frozen: (day: string) =>
+        `Đang tạm dừng xét từ ${day}, vì có việc liên quan chưa kết luận; khi được xét tiếp thì vào phiên sau.`,
+      published: (day: string) =>
+        `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
+      "on-another-list": (title: string) => `Đang ở trong danh sách của phiên khác: ${title}.`,
+      campaign: "Phong trào thi đua của đợt này không còn hiệu lực vào ngày của phiên.",
+      campaignSince: (day: string) =>
+        `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, trước ngày của phiên.`,
+      "not-secret": (mayVote: number, least: number) =>
+        `Sau khi trừ người cùng đơn vị, cùng tỉnh, chỉ còn ${mayVote} người bỏ phiếu; cần ít nhất ${least} để phiếu được kín.`,
+      "out-of-reach": (mayVote: number, needed: number) =>
+        `Cần ${needed} phiếu đồng ý mà chỉ ${mayVote} người được bỏ phiếu, nên không thể đạt dù mọi người đồng ý.`,
+    },
+    preview: {
+      title: "Xem lại trước khi mở phiên",
+      lead: "Chưa có gì được gửi đi. Khi mở, danh sách và thành phần bỏ phiếu được chốt, và thư mời được gửi ngay.",
+      session: "Phiên",
+      opens: "Nhận phiếu từ",
+      atOnce: "ngay khi gửi thư mời",
+      voters: "Người được mời",
+      invited: (invited: number) => `${invited} thành viên nhận thư mời với đường dẫn riêng.`,
+      notInvited: (names: string) =>
+        `Không được mời, vì cùng đơn vị hoặc cùng tỉnh với mọi đối tượng: ${names}.`,
+      recusedFrom: (names: string) => `Không bỏ phiếu cho: ${names}`,
+      fromAll: "Bỏ phiếu cho mọi đối tượng",
+      quorum: (quorum: number, mayVote: number) =>
+        `Phiên có kết quả khi ít nhất ${quorum} trên ${mayVote} người được mời bỏ phiếu.`,
+      list: "Danh sách bỏ phiếu",
+      columns: {
+        name: "Đối tượng",
+        award: "Hình thức khen thưởng",
+        mayVote: "Người bỏ phiếu",
+        needed: "Cần đồng ý",
+      },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      keptBack: (names: string, reason: string) =>
+        `Để lại phiên sau theo lựa chọn của ông/bà: ${names}.${reason && ` Lý do: ${reason}`}`,
+      rules: "Quy tắc kiểm phiếu",
+      ruleDay: (day: string) => `Theo quy định có hiệu lực ngày ${day}.`,
+      regulated: (number: string, issuer: string) =>
+        `Trong đó có quy định số ${number} của ${issuer}.`,
+      passing: {
+        percent: (percent: number) => `Đạt khi từ ${percent}% trở lên đồng ý`,
+        share: (parts: number, of: number) => `Đạt khi từ ${parts}/${of} trở lên đồng ý`,
+        majority: "Đạt khi trên một nửa đồng ý",
+      },
+      basis: {
+        counted: {
+          "without-recused":
+            "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
+          "all-members":
+            "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
+        },
+        "left-out": {
+          "without-recused": "tính trên số thành viên đã bỏ phiếu cho đối tượng đó",
+          "all-members":
+            "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
+        },
+      },
+      ties: {
+        "by-score": "Xếp theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
+        "votes-only": "Chỉ xếp theo số phiếu đồng ý, không xét điểm thẩm định.",
+      },
+      returning: (parts: number, of: number) =>
+        `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
+      rounds: (rounds: number) =>
+        rounds === 1
+          ? "Bằng nhau ở vị trí cuối cùng thì chủ tọa quyết định ngay, không bỏ phiếu lại."
+          : `Bằng nhau ở vị trí cuối cùng thì bỏ phiếu lại; nhiều nhất ${rounds} vòng, sau đó chủ tọa quyết định.`,
+      places: (places: number) => `Cụm còn được đề nghị ${places} Cờ.`,
+      source: (source: string) => `Căn cứ: ${source}.`,
+      defaultSource: "Mức mặc định của hệ thống, chưa có quy định xác nhận.",
+      unconfirmed: "Chưa đối chiếu với nguyên văn nghị định.",
+      then: "Mở rồi thì không sửa được danh sách và thành phần; có thể gia hạn, nhắc, hoặc hủy phiên khi chưa kiểm phiếu.",
+      open: "Mở phiên và gửi thư mời",
+      edit: "Sửa lại",
+    },
+  },
+  en: {
+    form: {
+      title: "Open a session",
+      lead: (body: string) =>
+        `${body}. The next step shows everything once more; nothing is sent before that.`,
+      name: "Name of the session",
+      nameHint: "Example: Emulation flags of 2022",
+      suggested: {
+        lead: { cluster: "Vote on", council: "Vote on" },
+        general: (year: number) => `the awards of ${year}`,
+      },
+      note: "Preparatory note",
+      noteHint: "What members should know before they vote; on the ballot and in the mail.",
+      agenda: "Agenda",
+      agendaHint: "One item a line. Example: Adopt the list of nominees",
+      opensDate: "Opening day",
+      opensDateHint:
+        "Leave empty to take ballots at once. With a later day the invitations still go out now, and say from when members may vote.",
+      opensTime: "Opening time",
+      opensTimeHint: "Time in Vietnam, for example 08:00",
+      date: "Closing day",
+      dateHint: "Whoever has not voted by then is recorded as absent.",
+      time: "Closing time",
+      timeHint: "Time in Vietnam, for example 17:00",
+      nominations: "Nominees",
+      nominationsHint: "Untick those to be left for a later session, and say why below.",
+      keptReason: "Why some are left for a later session",
+      keptReasonHint:
+        "Needed when you untick any. Whoever nominates gets it by mail; the page of the session and the minutes say it too.",
+      empty: "No nomination of this season waits for this body.",
+      electorate: "Electorate",
+      electorateColumns: { name: "Name", unit: "Organisation", recused: "Does not vote on" },
+      quorum: (quorum: number, members: number) =>
+        `${members} members; at least ${quorum} have to vote for the session to count.`,
+      places: (places: number) => `${places} flags are left for the cluster in this season.`,
+      button: "Look it over before opening",
+      errors: {
+        "title-missing": () => "The session needs a name, for example: Emulation flags of 2022",
+        "title-long": () => "The name is longer than 200 characters",
+        "note-long": () => "The note is longer than 2,000 characters",
+        "agenda-lines": () => "The agenda is longer than 20 lines",
+        "agenda-line-long": () => "A line of the agenda is longer than 200 characters",
+        "opens-unreadable": () =>
+          "Give an opening day and time, for example 12/10/2022 and 08:00, or leave both empty to open at once",
+        "opens-past": () => "The opening day has passed; leave day and time empty to open at once",
+        "opens-too-late": () => "The opening day may be 60 days from today at most",
+        "date-unreadable": () => "Give a closing day and time, for example 16/10/2022 and 17:00",
+        "closes-too-soon": () => "The session has to close at least 10 minutes after its opening",
+        "closes-too-late": () => "A session may stay open for 60 days at most",
+        "nobody-listed": () => "Tick at least one nomination",
+        "not-waiting": () =>
+          "Some nominations no longer wait (withdrawn, or on another list). The list below is the present one",
+        "no-electorate": () => "The registry names no member of this body",
+        "left-out": (names: string) =>
+          `These cannot go on the list: ${names}. The reasons are below; your other choices are kept`,
+        "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
+        "kept-long": () =>
+          "The reason for leaving some to a later session is longer than 1,000 characters",
+        "no-places-of-kind": (names: string) =>
+          `The cluster has no flag left this season for this kind of nominee; untick: ${names}`,
+        "no-places": () => "The cluster has put forward all its flags; please untick the flags",
+      },
+    },
+    leftOut: "Not on the list this time",
+    leftOutLead: "These nominations stay as they are and wait for a later session.",
+    why: {
+      frozen: (day: string) =>
+        `On hold since ${day}, because something connected with it is not concluded; it may go on a later list when it goes on.`,
+      published: (day: string) =>
+        `Published until the end of ${day}, so that anybody may object; open the session after that.`,
+      "on-another-list": (title: string) => `On the list of another session: ${title}.`,
+      campaign: "The campaign of this season is not in force on the day of the session.",
+      campaignSince: (day: string) =>
+        `The campaign of this season ended on ${day}, before the day of the session.`,
+      "not-secret": (mayVote: number, least: number) =>
+        `Without those of the same unit or province ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote; it takes ${least} for a vote to be secret.`,
+      "out-of-reach": (mayVote: number, needed: number) =>
+        `It takes ${needed} agreeing votes and ${mayVote} may vote, so it cannot pass even if everybody agrees.`,
+    },
+    preview: {
+      title: "Look it over before the session opens",
+      lead: "Nothing has been sent yet. Opening fixes the list and the electorate, and the invitations go out at once.",
+      session: "Session",
+      opens: "Ballots from",
+      atOnce: "as soon as the invitations are sent",
+      voters: "Who is invited",
+      invited: (invited: number) => `${invited} members get a mail with a link of their own.`,
+      notInvited: (names: string) =>
+        `Not invited, being of the unit or province of every nominee: ${names}.`,
+      recusedFrom: (names: string) => `Does not vote on: ${names}`,
+      fromAll: "Votes on every nominee",
+      quorum: (quorum: number, mayVote: number) =>
+        `The session counts if at least ${quorum} of the ${mayVote} invited vote.`,
+      list: "What is voted on",
+      columns: { name: "Nominee", award: "Award", mayVote: "May vote", needed: "Must agree" },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      keptBack: (names: string, reason: string) =>
+        `Left for a later session, as you chose: ${names}.${reason && ` Reason: ${reason}`}`,
+      rules: "How it is counted",
+      ruleDay: (day: string) => `By the rules in force on ${day}.`,
+      regulated: (number: string, issuer: string) =>
+        `Among them is regulation ${number} of ${issuer}.`,
+      passing: {
+        percent: (percent: number) => `Passes if ${percent}% or more agree`,
+        share: (parts: number, of: number) => `Passes if ${parts}/${of} or more agree`,
+        majority: "Passes if more than half agree",
+      },
+      basis: {
+        counted: {
+          "without-recused": "of all members who may vote on the nominee, absent ones included",
+          "all-members": "of all members, absent and recused ones included",
+        },
+        "left-out": {
+          "without-recused": "of the members who voted on the nominee",
+          "all-members": "of the members who voted on the nominee and those who are recused",
+        },
+      },
+      ties: {
+        "by-score": "Nominees are ranked by agreeing votes, then by appraised score.",
+        "votes-only": "Nominees are ranked by agreeing votes only, not by appraised score.",
+      },
+      returning: (parts: number, of: number) =>
+        `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
+      rounds: (rounds: number) =>
+        rounds === 1
+          ? "Between equals at the last place the chair decides at once, without another round."
+          : `Equals at the last place are voted on again, ${rounds} rounds at most; then the chair decides.`,
+      places: (places: number) => `The cluster may still put forward ${places} flags.`,
+      source: (source: string) => `Basis: ${source}.`,
+      defaultSource: "A default of the system; no regulation confirms it yet.",
+      unconfirmed: "Not compared with the text of the decree.",
+      then: "List and electorate cannot be changed after the opening; the session can be extended, reminded of, or cancelled until it is counted.",
+      open: "Open the session and send the invitations",
+      edit: "Change something",
+    },
+  },
+});

@@ -1,0 +1,21 @@
+import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certificates.ts";
+import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
+import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
+import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
+import { councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
+import { sampleCertificates } from "./sample-certificates.ts";
+import { sampleNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
+import { flagDecision, medalDecision } from "./sample-papers.ts";
+
+/** One sample of every kind of paper; a new template gets a row here and with it the tests of all papers. */
+export const templates: Readonly<Record<string, () => Promise<Uint8Array>>> = {
+  "decision-flag": () => drawDecision(flagDecision()),
+  "decision-draft": () => drawDecision(flagDecision({ mode: "draft", number: null, date: null })),
+  "decision-medal": () => drawDecision(medalDecision(20)),
+  certificates: () => drawCertificates(sampleCertificates()),
+  "minutes-council": () => drawMinutes(councilMinutes(15, 6)),
+  "minutes-cluster": () => drawMinutes(tiedMinutes()),
+  submission: () => drawLetter(sampleSubmission()),
+  "achievement-report": () => drawLetter(sampleReport()),
+  "return-notice": () => drawLetter(sampleNotice("province-review")),
+};

@@ -1,0 +1,94 @@
+import { utils, write, type WorkBook } from "@e965/xlsx";
+import { strToU8, zipSync } from "fflate";
+import { describe, expect, it } from "vitest";
+import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
+
+const read = async (file: Uint8Array | string) => {
+  const outcome = await readTable(typeof file === "string" ? strToU8(file) : file);
+  return outcome.outcome === "read" ? outcome.rows : outcome.outcome;
+};
+
+/** A file as another program writes it. */
+const saved = (book: WorkBook, options = {}): Uint8Array =>
+  new Uint8Array(write(book, { type: "array", compression: true, ...options }) as ArrayBuffer);
+
+const bookOf = (cells: Record<string, unknown>, more: Partial<WorkBook> = {}): WorkBook => ({
+  SheetNames: ["Danh sách", "Khác"],
+  Sheets: { "Danh sách": { "!ref": "A1:H20", ...cells }, Khác: utils.aoa_to_sheet([["khác"]]) },
+  ...more,
+});
+
+describe("a table that somebody sends", () => {
+  it("is read as its reader sees it: formulas by their results, days and numbers as numbers", async () => {
+    const file = saved(
+      bookOf({
+        A1: { t: "s", v: "Tên & “loại”" },
+        C1: { t: "n", v: 46387, z: "dd/mm/yyyy" },
+        B7: { t: "s", v: "HTX\nPô Kô", f: 'HYPERLINK("https://example.com","HTX")' },
+        D7: { t: "b", v: true },
+      }),
+      { bookSST: true },
+    );
+    expect(await read(file)).toEqual([
+      { number: 1, cells: ["Tên & “loại”", undefined, 46387] },
+      { number: 7, cells: [undefined, "HTX\nPô Kô", undefined, "1"] },
+    ]);
+  });
+
+  it("comes back as it was written here, letters like those of a formula included", async () => {
+    const columns = ["Tên", "Số"];
+    const rows = [
+      ["Ưỡng <b> “&” 'a'", 12],
+      [null, null],
+      ["a\r\nb", 0.5],
+    ];
+    const file = await writeWorkbook({ sheets: [{ name: "a", notes: [], columns, rows }] });
+    expect(await read(file)).toEqual([
+      { number: 1, cells: columns },
+      { number: 2, cells: rows[0] },
+      { number: 4, cells: rows[2] },
+    ]);
+  });
+
+  it("is read from text of three kinds", async () => {
+    const rows = [
+      { number: 1, cells: ["Tên", "Nơi"] },
+      { number: 3, cells: ['HTX "A"; B', "Đắk\nLắk"] },
+    ];
+    const text = 'Tên;Nơi\r\n;\r\n"HTX ""A""; B";"Đắk\nLắk"\r\n';
+    expect(await read(`\uFEFF${text}`)).toEqual(rows);
+    expect(await read("a;b;")).toEqual([{ number: 1, cells: ["a", "b", ""] }]);
+    expect(await read(text.replaceAll(/(Tên|\r\n);/g, "$1\t").replace(`";"`, `"\t"`))).toEqual(
+      rows,
+    );
+    expect(await read(Buffer.from(`\uFEFF${text}`, "utf16le"))).toEqual(rows);
+  });
+
+  const sheet = (xml: string) =>
+    zipSync({
+      "xl/workbook.xml": strToU8(
+        '<x:workbook><x:sheets><x:sheet r:id="a"/></x:sheets></x:workbook>',
+      ),
+      "xl/_rels/workbook.xml.rels": strToU8('<R><Relationship Id="a" Target="/xl/s.xml"/></R>'),
+      "xl/s.xml": strToU8(xml),
+    });
+
+  it("may have a million empty rows, and names of another kind", async () => {
+    const empty = Array.from({ length: 1_000_000 }, (_, at) => `<x:row r="${at + 2}" s="1"/>`);
+    const first = '<x:row r="1"><x:c r="A1" t="str"><x:f>B1</x:f><x:v>a</x:v></x:c></x:row>';
+    expect(await read(sheet(first + empty.join("")))).toEqual([{ number: 1, cells: ["a"] }]);
+  });
+
+  it.each([
+    ["damaged", strToU8("PK nothing")],
+    ["damaged", Uint8Array.of(0xc0, 0xc1, 0xff)],
+    ["damaged", strToU8('a;"b')],
+    ["old", Buffer.from("d0cf11e0a1b11ae100", "hex")],
+    ["too-large", sheet("<row/>".repeat(3_000_000))],
+    ["damaged", sheet(`<row ${"a".repeat(4_000_000)}`)],
+    ["too-large", sheet("<row><c><v>1</v></c></row>".repeat(70_000))],
+  ] as const)("is refused as %s", async (outcome, file) => {
+    expect(await read(file)).toBe(outcome);
+  });
+});
