@@ -388,12 +388,12 @@ const openOpinion = (page: Page) => page.locator("main li a").last().click();
 const sendOpinion = async (page: Page) => {
   await openOpinion(page);
   const [file] = readDossier("htx-van-tai-dien-hong", "FLAG_VCA");
-  await page.locator("input[type=file]").setInputFiles({
+  await page.locator("#scan-file").setInputFiles({
     name: "y-kien-da-ky.pdf",
     mimeType: "application/pdf",
     buffer: Buffer.from(file?.bytes ?? []),
   });
-  await page.locator("#scan form button").click();
+  await page.locator("form:has(#scan-file) button").click();
   await page.locator("form.ballot").waitFor();
 };
 

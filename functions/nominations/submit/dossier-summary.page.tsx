@@ -84,7 +84,7 @@ const slotRow = ({ frame: { language }, nomination }: Props, entry: SlotEntry): 
         <span class="muted">{required ? words.noFile : dossierWords[language].none}</span>
       ) : (
         files.map(({ id, name }) => (
-          <div>
+          <div class="file-link">
             <a href={`/nominations/${nomination.id}/files/${id}`}>{name}</a>
           </div>
         ))

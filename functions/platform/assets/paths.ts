@@ -2,7 +2,7 @@
 
 /** Where the browser finds the stylesheet, the script, the icon and the fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.7f328b0c75ba.css",
+  stylesheet: "/assets/stylesheet.996f8b28dc02.css",
   upload: "/assets/upload.fc0340e3545a.js",
   compare: "/assets/compare.6f8089610714.js",
   back: "/assets/back.5a34af712db1.js",
